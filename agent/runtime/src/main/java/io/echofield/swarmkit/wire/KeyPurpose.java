@@ -9,6 +9,8 @@ public enum KeyPurpose {
   FRAMES("frames"),
   FILES("files"),
   TRANSFERS("transfers"),
+  /** Encrypts the large parts of transfers. */
+  PARTS("parts"),
   PARCELS("parcels"),
   /** Encrypts the previous frame key in the roster. */
   CHAIN("chain");
@@ -23,7 +25,11 @@ public enum KeyPurpose {
   }
 
   public AesSiv cipher(Bytes frameKey) {
-    return new AesSiv(derive(frameKey, label));
+    return new AesSiv(key(frameKey));
+  }
+
+  Bytes key(Bytes frameKey) {
+    return derive(frameKey, label);
   }
 
   /** Derives a public identifier from a frame key without revealing the key. */

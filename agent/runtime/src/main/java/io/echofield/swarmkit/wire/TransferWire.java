@@ -1,13 +1,17 @@
 package io.echofield.swarmkit.wire;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.wire.TransferMessage.Compression;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
+import io.echofield.swarmkit.wire.TransferMessage.Form;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
 import io.echofield.swarmkit.wire.TransferMessage.Receipt;
@@ -15,7 +19,9 @@ import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import io.echofield.swarmkit.wire.v1.Transfer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,6 +33,9 @@ public final class TransferWire {
   /** Overhead of a data packet in bytes: prefix 4, tag 16, and 62 for the other fields. */
   public static final int PART_OVERHEAD_BYTES = 82;
 
+  /** A smaller part keeps AES-SIV, whose packets are shorter. */
+  private static final int LARGE_PART_BYTES = BulkCrypto.CALL_BYTES_MIN;
+
   private static final int HASH_BYTES = 32;
   private static final int CIPHERS_MAX = 8;
 
@@ -35,9 +44,16 @@ public final class TransferWire {
 
   private final Supplier<FrameKeys> keys;
   private final Map<Bytes, AesSiv> cipherByKey = new ConcurrentHashMap<>();
+  private final Map<Bytes, PartCipher> partCipherByKey = new ConcurrentHashMap<>();
 
   public TransferWire(Supplier<FrameKeys> keys) {
     this.keys = keys;
+  }
+
+  /** Returns the size of the largest part that fits into a packet in every form. */
+  public static int partBytesMax(int packetBytes) {
+    int room = packetBytes - PART_OVERHEAD_BYTES;
+    return Math.max(Math.min(room, LARGE_PART_BYTES - 1), room - PartCipher.EXTRA_BYTES);
   }
 
   public Bytes encode(TransferMessage message) {
@@ -49,11 +65,16 @@ public final class TransferWire {
             .setTask(Limits.proto(message.task().bytes()))
             .setAttempt(message.attempt());
     write(message.content(), proto);
+    if (message.content() instanceof Part part
+        && part.form() != Form.RELEASED
+        && part.bytes().size() >= LARGE_PART_BYTES) {
+      return cached(partCipherByKey, keys.get().newest(), PartCipher::new).encrypt(proto.build());
+    }
     Bytes prefix = FrameCipher.TRANSFER_PREFIX;
     byte[] packet =
         cipher(keys.get().newest()).encrypt(prefix, proto.build().toByteArray(), prefix.size());
     prefix.copyTo(packet, 0);
-    return Bytes.copyOf(packet);
+    return Bytes.adopt(packet);
   }
 
   private static void write(Content content, Transfer.Builder proto) {
@@ -66,13 +87,24 @@ public final class TransferWire {
               .setLength(request.length())
               .setPartBytes(request.partBytes())
               .setMissing(request.missing())
-              .setPaid(request.paid()));
+              .setPaid(request.paid())
+              .setCompression(
+                  switch (request.compression()) {
+                    case UNSUPPORTED -> Transfer.Compression.COMPRESSION_UNSUPPORTED;
+                    case IF_CHEAP -> Transfer.Compression.IF_CHEAP;
+                    case ALWAYS -> Transfer.Compression.ALWAYS;
+                  }));
     } else if (content instanceof Part part) {
-      proto.setPart(
+      Transfer.Part.Builder body =
           Transfer.Part.newBuilder()
               .setRound(part.round())
               .setOffset(part.offset())
-              .setBytes(Limits.proto(part.bytes())));
+              .setBytes(UnsafeByteOperations.unsafeWrap(part.bytes().lend()));
+      if (part.form() == Form.DEFLATED) {
+        proto.setDeflatedPart(body);
+      } else {
+        proto.setPart(body);
+      }
     } else if (content instanceof Offer offer) {
       proto.setOffer(
           Transfer.Offer.newBuilder()
@@ -88,43 +120,49 @@ public final class TransferWire {
 
   /** Decrypts and decodes a packet. Invalid input is rejected without an exception. */
   public Decoded<TransferMessage> decode(Bytes packet) {
-    return InvalidBytes.decode("transfer malformed", () -> read(decrypt(packet)));
+    return InvalidBytes.decode("transfer malformed", () -> decrypt(packet));
   }
 
-  private byte[] decrypt(Bytes packet) throws InvalidBytes {
+  private TransferMessage decrypt(Bytes packet)
+      throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(FrameCipher.isTransfer(packet), "not a transfer packet");
     Bytes prefix = FrameCipher.TRANSFER_PREFIX;
-    byte[] encrypted = packet.toArray();
-    FrameKeys now = keys.get();
-    return Stream.concat(Stream.of(now.current()), now.accepted().stream())
-        .flatMap(key -> cipher(key).decrypt(prefix, encrypted, prefix.size()).stream())
-        .findFirst()
-        .orElseThrow(() -> new InvalidBytes(FrameCodec.WRONG_MAC));
+    Optional<byte[]> part =
+        PartCipher.mayHaveEncrypted(packet)
+            ? withAnyKey(key -> cached(partCipherByKey, key, PartCipher::new).decrypt(packet))
+            : Optional.empty();
+    return read(
+        part.or(() -> withAnyKey(key -> cipher(key).decrypt(prefix, packet.lend(), prefix.size())))
+            .orElseThrow(() -> new InvalidBytes(FrameCodec.WRONG_MAC)),
+        part.isPresent() ? Form.PLAIN : Form.RELEASED);
   }
 
-  private static TransferMessage read(byte[] plain)
+  private Optional<byte[]> withAnyKey(Function<Bytes, Optional<byte[]>> decryption) {
+    FrameKeys now = keys.get();
+    return Stream.concat(Stream.of(now.current()), now.accepted().stream())
+        .flatMap(key -> decryption.apply(key).stream())
+        .findFirst();
+  }
+
+  private static TransferMessage read(byte[] plain, Form form)
       throws InvalidBytes, InvalidProtocolBufferException {
-    Transfer proto = Transfer.parseFrom(plain);
+    CodedInputStream in = UnsafeByteOperations.unsafeWrap(plain).newCodedInput();
+    in.enableAliasing(true);
+    Transfer proto = Transfer.parser().parseFrom(in);
     return new TransferMessage(
         Limits.author(proto.getFrom(), "author"),
         Limits.author(proto.getTo(), "addressee"),
         Limits.inRange(proto.getHops(), 0, HistoryWire.HOPS_MAX, "hops"),
         new TaskId(Limits.fixedBytes(proto.getTask(), TaskId.BYTES, "task")),
         proto.getAttempt(),
-        content(proto));
+        content(proto, form));
   }
 
-  private static Content content(Transfer proto) throws InvalidBytes {
+  private static Content content(Transfer proto, Form form) throws InvalidBytes {
     return switch (proto.getBodyCase()) {
       case REQUEST -> request(proto.getRequest());
-      case PART -> {
-        Transfer.Part part = proto.getPart();
-        Limits.inRange(part.getBytes().size(), 1, TransferMessage.PART_BYTES_MAX, "part");
-        yield new Part(
-            part.getRound(),
-            checkSize(STREAM_BYTES_MAX, part.getOffset()),
-            Limits.bytes(part.getBytes()));
-      }
+      case PART -> part(proto.getPart(), form);
+      case DEFLATED_PART -> part(proto.getDeflatedPart(), Form.DEFLATED);
       case OFFER ->
           new Offer(
               checkSize(TransferMessage.FILE_BYTES_MAX, proto.getOffer().getSize()),
@@ -146,6 +184,15 @@ public final class TransferWire {
     };
   }
 
+  private static Part part(Transfer.Part part, Form form) throws InvalidBytes {
+    Limits.inRange(part.getBytes().size(), 1, TransferMessage.PART_BYTES_MAX, "part");
+    return new Part(
+        part.getRound(),
+        checkSize(STREAM_BYTES_MAX, part.getOffset()),
+        Limits.bytes(part.getBytes()),
+        form);
+  }
+
   private static Request request(Transfer.Request request) throws InvalidBytes {
     Limits.inRange(request.getFile().size(), 0, TransferMessage.FILE_PREFIX_BYTES, "file");
     return new Request(
@@ -155,7 +202,12 @@ public final class TransferWire {
         Limits.inRange(request.getLength(), 0, TransferMessage.REQUEST_BYTES_MAX, "length"),
         Limits.inRange(request.getPartBytes(), 1, TransferMessage.PART_BYTES_MAX, "part size"),
         checkSize(STREAM_BYTES_MAX, request.getMissing()),
-        request.getPaid());
+        request.getPaid(),
+        switch (request.getCompression()) {
+          case COMPRESSION_UNSUPPORTED -> Compression.UNSUPPORTED;
+          case IF_CHEAP, UNRECOGNIZED -> Compression.IF_CHEAP;
+          case ALWAYS -> Compression.ALWAYS;
+        });
   }
 
   private static long checkSize(long max, long bytes) throws InvalidBytes {
@@ -164,9 +216,13 @@ public final class TransferWire {
   }
 
   private AesSiv cipher(Bytes frameKey) {
-    if (cipherByKey.size() > CIPHERS_MAX) {
-      cipherByKey.clear();
+    return cached(cipherByKey, frameKey, KeyPurpose.TRANSFERS::cipher);
+  }
+
+  private static <T> T cached(Map<Bytes, T> byKey, Bytes frameKey, Function<Bytes, T> create) {
+    if (byKey.size() > CIPHERS_MAX) {
+      byKey.clear();
     }
-    return cipherByKey.computeIfAbsent(frameKey, KeyPurpose.TRANSFERS::cipher);
+    return byKey.computeIfAbsent(frameKey, create);
   }
 }

@@ -84,4 +84,64 @@ class TransferWireTest {
       }
     }
   }
+
+  private static TransferMessage.Part part(Bytes bytes, TransferMessage.Form form) {
+    return new TransferMessage.Part(Integer.MAX_VALUE, 1L << 32, bytes, form);
+  }
+
+  @Test
+  @Shows("Y-34")
+  void aLargePartHasANewNonceEachTimeAndAnyChangeIsNoticed() {
+    TransferMessage message = message(part(filled(5_000, 'x'), TransferMessage.Form.PLAIN));
+    Bytes packet = WIRE.encode(message);
+
+    assertThat(packet.hex()).startsWith("0804120063633230").doesNotContain("78787878", "04040404");
+    assertThat(WIRE.encode(message).slice(8, 20)).isNotEqualTo(packet.slice(8, 20));
+    assertThat(WIRE.decode(packet)).isEqualTo(new Decoded.Accepted<>(message));
+    assertThat(new TransferWire(() -> FrameKeys.of(filled(32, 9))).decode(packet))
+        .isInstanceOf(Decoded.Rejected.class);
+    for (int at = 0; at < packet.size(); at += at < 64 ? 1 : 97) {
+      byte[] changed = packet.toArray();
+      changed[at] ^= 1;
+      assertThat(WIRE.decode(Bytes.copyOf(changed))).isInstanceOf(Decoded.Rejected.class);
+      assertThat(WIRE.decode(packet.slice(0, at))).isInstanceOf(Decoded.Rejected.class);
+    }
+  }
+
+  @Test
+  @Shows("Y-34")
+  void aPartForAnEarlierReleaseKeepsItsCipher() {
+    Bytes packet = WIRE.encode(message(part(filled(32_768, 'x'), TransferMessage.Form.RELEASED)));
+
+    assertThat(
+            KeyPurpose.TRANSFERS
+                .cipher(KEY)
+                .decrypt(FrameCipher.TRANSFER_PREFIX, packet.slice(4, packet.size())))
+        .isPresent();
+  }
+
+  @Test
+  void theLargestPartFitsIntoItsPacketInEveryForm() {
+    for (int packetBytes = 4_150; packetBytes < 4_250; packetBytes++) {
+      for (TransferMessage.Form form : TransferMessage.Form.values()) {
+        Bytes bytes = filled(TransferWire.partBytesMax(packetBytes), 1);
+        assertThat(WIRE.encode(message(part(bytes, form))).size()).isLessThanOrEqualTo(packetBytes);
+      }
+    }
+  }
+
+  @Test
+  @Shows("Y-35")
+  void aCompressedPartExpandsToNoMoreThanAPart() {
+    Bytes text = filled(TransferMessage.PART_BYTES_MAX, 'x');
+    TransferMessage.Part small = part(text, TransferMessage.Form.PLAIN).deflated();
+    assertThat(WIRE.decode(WIRE.encode(message(small))))
+        .isEqualTo(new Decoded.Accepted<>(message(small)));
+    assertThat(small.content()).contains(text);
+
+    for (int size : new int[] {TransferMessage.PART_BYTES_MAX + 1, 10_000_000}) {
+      assertThat(part(filled(size, 0), TransferMessage.Form.PLAIN).deflated().content()).isEmpty();
+    }
+    assertThat(part(small.bytes().slice(0, 9), TransferMessage.Form.DEFLATED).content()).isEmpty();
+  }
 }

@@ -75,6 +75,7 @@ public abstract class Download {
   private int round;
   private int losses;
   private boolean hasRequested;
+  private boolean asksAhead;
   private Optional<Refusal> ownRefusal = Optional.empty();
   private Optional<Refusal> refusal = Optional.empty();
   private long firstRefusalMillis;
@@ -117,6 +118,22 @@ public abstract class Download {
   /** Whether the download sends no requests for now. Read when the set of downloads changes. */
   protected boolean isHeldBack() {
     return false;
+  }
+
+  /** Whether the file is known not to be on the disk, not even in part. */
+  boolean isNew() {
+    return false;
+  }
+
+  /** Requests the content of a new file together with its hashes, which saves a round trip. */
+  final void askAhead(long nowMillis) {
+    asksAhead = true;
+    progressMillis = nowMillis;
+  }
+
+  /** Whether the file is open, or will be as soon as its hashes arrive. */
+  final boolean holdsFile() {
+    return isOpen() || asksAhead;
   }
 
   /** Returns whether the end of the source's backoff was requested since the last call. */
@@ -201,9 +218,18 @@ public abstract class Download {
     runOrFail(
         () -> {
           if (content instanceof Part part) {
-            window.onPartReceived(
-                stream, part.round(), part.offset(), part.bytes().size(), nowMillis);
-            onPart(part, nowMillis);
+            // A part that does not expand counts as lost.
+            Optional<Bytes> bytes = part.content();
+            if (bytes.isPresent()) {
+              window.onPartReceived(
+                  stream,
+                  part.round(),
+                  part.offset(),
+                  bytes.get().size(),
+                  part.bytes().size(),
+                  nowMillis);
+              onPart(new Part(part.round(), part.offset(), bytes.get()), nowMillis);
+            }
           } else if (content instanceof Offer offer) {
             onOffer(offer, window);
           } else if (content instanceof Refusal reason) {
@@ -260,11 +286,11 @@ public abstract class Download {
     if (hashes.size() < hashesBytes && offset + bytes.size() > nextOffset()) {
       int hashesEnd = (int) Math.min(bytes.size(), hashesBytes - offset);
       hashes = hashes.concat(bytes.slice((int) (nextOffset() - offset), hashesEnd));
-      if (hashes.size() == hashesBytes && size <= TINY_BYTES_MAX) {
+      if (hashes.size() == hashesBytes && (size <= TINY_BYTES_MAX || asksAhead)) {
         open();
       }
     }
-    if (isOpen() && offset + bytes.size() > nextOffset()) {
+    if (isOpen() && checked && offset + bytes.size() > nextOffset()) {
       if (!file.get().append(bytes.slice((int) (nextOffset() - offset), bytes.size()))) {
         onMismatch();
       }
@@ -396,7 +422,8 @@ public abstract class Download {
 
   /**
    * Sends as many requests as the window allows, and returns whether any was sent. Except for tiny
-   * files, content is requested only after the data on disk has been checked against the hashes.
+   * and new files, content is requested only after the data on disk has been checked against the
+   * hashes.
    */
   final boolean request(
       NextHop nextHop, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
@@ -407,7 +434,7 @@ public abstract class Download {
     if (end.isPresent() || isChecking()) {
       return false;
     }
-    long content = isOpen() || size <= TINY_BYTES_MAX ? size : 0;
+    long content = holdsFile() || size <= TINY_BYTES_MAX ? size : 0;
     long streamEnd = Manifest.hashesBytes(size) + content;
     requestedOffset = Math.max(requestedOffset, nextOffset());
     boolean any = false;
@@ -427,14 +454,16 @@ public abstract class Download {
   }
 
   private Request newRequest(int length, NextHop nextHop) {
-    return new Request(
-        id.slice(0, Math.min(id.size(), TransferMessage.FILE_PREFIX_BYTES)),
-        round,
-        requestedOffset,
-        length,
-        nextHop.partBytesMax(),
-        size - writtenBytes(),
-        mayUseMeteredLinks());
+    return nextHop.adapt(
+        new Request(
+            id.slice(0, Math.min(id.size(), TransferMessage.FILE_PREFIX_BYTES)),
+            round,
+            requestedOffset,
+            length,
+            TransferMessage.PART_BYTES_MAX,
+            size - writtenBytes(),
+            mayUseMeteredLinks(),
+            TransferMessage.Compression.IF_CHEAP));
   }
 
   /** Runs a step unless the download has ended, and fails the download if the step throws. */
@@ -462,6 +491,7 @@ public abstract class Download {
       // The next attempt checks what is on the disk.
     }
     file = Optional.empty();
+    asksAhead = false;
     restart();
   }
 }

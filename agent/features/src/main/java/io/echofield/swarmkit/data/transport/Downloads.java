@@ -160,7 +160,12 @@ public final class Downloads {
       if (source.window().nextLength(link) == 0) {
         break;
       } else if (!download.isRefused(nextHop, nowMillis)) {
-        if (download.needsFile() && !makeRoom(download, nowMillis)) {
+        if (download.isNew()
+            && !download.holdsFile()
+            && rivalsOf(download).size() < placesFor(download)) {
+          download.askAhead(nowMillis);
+        }
+        if (download.needsFile() && !download.holdsFile() && !makeRoom(download, nowMillis)) {
           break;
         } else if (download.request(nextHop, source.window(), link, nowMillis)) {
           sources.put(source.author(), sources.remove(source.author()));
@@ -170,11 +175,18 @@ public final class Downloads {
     }
   }
 
+  private static int placesFor(Download download) {
+    return download.missingBytes() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
+  }
+
+  /** Pieces have their own places, so that a backlog keeps no operator waiting. */
+  private List<Download> rivalsOf(Download download) {
+    return open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
+  }
+
   private boolean makeRoom(Download download, long nowMillis) {
-    int max = download.missingBytes() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
-    // Pieces have their own places, so that a backlog keeps no operator waiting.
-    List<Download> rivals =
-        open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
+    int max = placesFor(download);
+    List<Download> rivals = rivalsOf(download);
     if (rivals.size() >= max) {
       Download idle =
           rivals.stream().min(Comparator.comparingLong(Download::progressMillis)).orElseThrow();
@@ -190,7 +202,7 @@ public final class Downloads {
   /** Records that a download may have progressed, ended, or opened its file. */
   void touch(Download download) {
     changed.accept(download);
-    boolean unused = download.isOpen() ? open.add(download) : open.remove(download);
+    boolean unused = download.holdsFile() ? open.add(download) : open.remove(download);
     if (download.end().isPresent()) {
       sourceOf(download).window().forget(download.stream());
     }

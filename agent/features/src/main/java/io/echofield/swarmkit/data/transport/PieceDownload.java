@@ -7,17 +7,20 @@ import io.echofield.swarmkit.data.transport.PieceTransport.FetchResult;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The download of a piece into a folder. Guarded by the {@link DownloadLoop}. */
 final class PieceDownload extends Download {
+  private static final String PART_FILE = PieceTransport.PIECE_FILE + ".part";
 
   private final PieceTransport.Wanted piece;
   private final Consumer<FetchResult> onEnd;
   private final AtomicBoolean retryRequested = new AtomicBoolean();
   private boolean reported;
+  private boolean isNew;
 
   PieceDownload(PieceTransport.Wanted piece, TransferRouter router, Consumer<FetchResult> onEnd) {
     super(piece.source(), StreamId.ofPiece(piece.id()), router);
@@ -25,6 +28,14 @@ final class PieceDownload extends Download {
     this.piece = piece;
     this.onEnd = onEnd;
     expect(piece.id(), piece.size());
+    isNew =
+        Files.notExists(piece.folder().resolve(PieceTransport.PIECE_FILE))
+            && Files.notExists(piece.folder().resolve(PART_FILE));
+  }
+
+  @Override
+  boolean isNew() {
+    return isNew;
   }
 
   /** Asks to end the backoff. Thread-safe. */
@@ -86,9 +97,13 @@ final class PieceDownload extends Download {
 
   @Override
   protected PartialFile openFile(Manifest manifest) throws IOException {
-    String name = PieceTransport.PIECE_FILE;
+    isNew = false;
     return new PartialFile(
-        FileTrees.REAL.open(piece.folder()), name + ".part", name, manifest, FileTree.PRIVATE);
+        FileTrees.REAL.open(piece.folder()),
+        PART_FILE,
+        PieceTransport.PIECE_FILE,
+        manifest,
+        FileTree.PRIVATE);
   }
 
   @Override

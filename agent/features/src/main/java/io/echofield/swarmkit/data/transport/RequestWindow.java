@@ -17,7 +17,19 @@ final class RequestWindow {
   private static final long QUEUE_MILLIS = 300;
   private static final int BYTES_MIN = 2_048;
   private static final int INITIAL_BYTES = 8_192;
-  private static final int BYTES_MAX = 1 << 20;
+
+  /** With its last request, it stays below the 2 MiB that a broker of 0.3.0 queues for a client. */
+  private static final int BYTES_MAX = 7 << 18;
+
+  /**
+   * Growth per round trip until the line first queues. A burst that takes {@code QUEUE_MILLIS}
+   * divided by this may grow that much.
+   */
+  private static final int START_FACTOR = 4;
+
+  /** Compression counts up to this factor, because the next bytes may not shrink at all. */
+  private static final int COMPRESSION_FACTOR_MAX = 6;
+
   private static final int REQUESTS_MIN = 2;
   private static final int REQUESTS_MAX = 16;
 
@@ -67,6 +79,7 @@ final class RequestWindow {
     private int outstandingRequests;
     private long receivedBytes;
     private long answers;
+    private boolean isStarting = true;
 
     private boolean hasRoom() {
       return outstandingRequests < requests && outstandingBytes < bytes;
@@ -91,7 +104,19 @@ final class RequestWindow {
      * request count is reduced before the request size, because some brokers limit messages rather
      * than bytes.
      */
-    void onAnswered(double ratio) {
+    void onAnswered(double ratio, long queueMillis) {
+      limit.isStarting &= queueMillis < QUEUE_MILLIS / START_FACTOR;
+      double requestsBefore = limit.requests;
+      int bytesBefore = limit.bytes;
+      follow(ratio);
+      // The first answer sets the round trip, so it cannot show a queue.
+      if (limit.isStarting && limit.answers > 1) {
+        limit.requests = Math.min(REQUESTS_MAX, requestsBefore + 1);
+        limit.bytes = Math.min(BYTES_MAX, bytesBefore + (START_FACTOR - 1) * length);
+      }
+    }
+
+    private void follow(double ratio) {
       double requests = (++limit.answers - answers) * ratio;
       double bytes = (limit.receivedBytes - receivedBytes) * ratio;
       double floor = ratio < 1 ? 0.75 : 1;
@@ -133,6 +158,7 @@ final class RequestWindow {
   void setSlow(boolean slowLine) {
     if (slowLine && !slow) {
       sourceLimit.bytes = BYTES_MIN;
+      sourceLimit.isStarting = false;
     }
     slow = slowLine;
   }
@@ -160,13 +186,19 @@ final class RequestWindow {
     outstanding.add(request);
   }
 
-  /** Records a received part, even a duplicate. Also call {@link #markActive}. */
-  void onPartReceived(StreamId stream, int round, long offset, int length, long nowMillis) {
+  /**
+   * Records a received part, even a duplicate. Also call {@link #markActive}.
+   *
+   * @param sentBytes its size on the line, which is less than its length if it was compressed
+   */
+  void onPartReceived(
+      StreamId stream, int round, long offset, int length, int sentBytes, long nowMillis) {
     for (SentRequest one : outstanding) {
       long within = offset - one.offset;
       if (one.stream.equals(stream) && one.round == round && within >= 0 && within < one.length) {
         lastProgressMillis = outstanding.indexOf(one) == 0 ? nowMillis : lastProgressMillis;
-        onPartReceived(one, Math.min(length, one.missing), Math.max(1, nowMillis - one.millis));
+        onPartReceived(
+            one, Math.min(length, one.missing), sentBytes, Math.max(1, nowMillis - one.millis));
         return;
       }
     }
@@ -175,13 +207,14 @@ final class RequestWindow {
     answerMillis = Math.max(answerMillis, Math.min(LATE_MILLIS_MAX, nowMillis - lostMillis));
   }
 
-  private void onPartReceived(SentRequest request, int length, long millis) {
+  private void onPartReceived(SentRequest request, int length, int sentBytes, long millis) {
     roundTripMillis = Math.min(roundTripMillis, millis);
     baseMillis = Math.min(baseMillis, millis);
     request.missing -= length;
     for (Reservation reservation : request.reservations) {
       reservation.limit().outstandingBytes -= length;
-      reservation.limit().receivedBytes += length;
+      reservation.limit().receivedBytes += Math.min(length, COMPRESSION_FACTOR_MAX * sentBytes);
+      reservation.limit().isStarting &= length <= COMPRESSION_FACTOR_MAX * sentBytes;
     }
     if (request.missing == 0) {
       remove(request);
@@ -193,7 +226,8 @@ final class RequestWindow {
         baseMillis = Math.max(baseMillis, Math.min(millis, PACED_MILLIS_MAX));
       }
       double ratio = (double) (baseMillis + QUEUE_MILLIS) / millis;
-      request.reservations.forEach(reservation -> reservation.onAnswered(ratio));
+      request.reservations.forEach(
+          reservation -> reservation.onAnswered(ratio, millis - baseMillis));
     }
   }
 
@@ -232,6 +266,7 @@ final class RequestWindow {
       } else if (nowMillis >= lastMessageMillis + timeout && !silent) {
         // Restart with a small window, because the route may have changed.
         silent = true;
+        sourceLimit.isStarting = !slow;
         sourceLimit.bytes = Math.max(BYTES_MIN, Math.min(INITIAL_BYTES, sourceLimit.bytes / 2));
         roundTripMillis = Long.MAX_VALUE;
         baseMillis = Long.MAX_VALUE;

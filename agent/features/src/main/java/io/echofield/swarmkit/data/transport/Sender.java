@@ -41,6 +41,7 @@ public final class Sender implements AutoCloseable {
   private static final long SEND_RETRY_MILLIS = 2;
 
   private final TransferRouter router;
+  private final PartPacker packer = new PartPacker(System::nanoTime);
 
   private final Worker executor = new Worker("transfer-sender", () -> {});
 
@@ -145,7 +146,7 @@ public final class Sender implements AutoCloseable {
   /** Sends the requested parts, or the reason why the link may not carry them. */
   private void sendParts(TransferMessage message, Served file, NextHop returnHop)
       throws IOException, InterruptedException {
-    Request request = ((Request) message.content()).withPartLimit(returnHop.partBytesMax());
+    Request request = returnHop.adapt((Request) message.content());
     Optional<Refusal> refusal = router.checkCost(returnHop, request);
     if (refusal.isPresent()) {
       router.send(Optional.of(returnHop), message.reply(refusal.get()));
@@ -155,8 +156,7 @@ public final class Sender implements AutoCloseable {
     boolean sent = true;
     for (int at = 0; at < bytes.size() && sent; at += request.partBytes()) {
       Bytes slice = bytes.slice(at, Math.min(bytes.size(), at + request.partBytes()));
-      sent =
-          send(returnHop, message.reply(new Part(request.round(), request.offset() + at, slice)));
+      sent = send(returnHop, message.reply(packer.pack(request, request.offset() + at, slice)));
     }
   }
 
@@ -190,9 +190,7 @@ public final class Sender implements AutoCloseable {
         router.send(returnHop, message.reply(refusal.get()));
         return;
       }
-      content =
-          request.withPartLimit(
-              Math.min(nextHop.get().partBytesMax(), returnHop.get().partBytesMax()));
+      content = nextHop.get().adapt(returnHop.get().adapt(request));
     }
     TransferMessage passed =
         StreamId.of(message).message(message.from(), message.to(), message.hops() + 1, content);

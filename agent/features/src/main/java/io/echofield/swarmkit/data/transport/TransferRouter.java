@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -71,6 +72,12 @@ public final class TransferRouter {
     public int partBytesMax() {
       int room = link.map(TransferRouter::partBytes).orElse(Integer.MAX_VALUE);
       return Math.min(TransferMessage.PART_BYTES_MAX, Math.max(1, room));
+    }
+
+    /** Returns a request whose answer takes this hop. */
+    Request adapt(Request request) {
+      return request.over(
+          partBytesMax(), slow || link.filter(one -> one.limits().paid()).isPresent());
     }
   }
 
@@ -129,7 +136,7 @@ public final class TransferRouter {
   }
 
   private static int partBytes(Link link) {
-    return link.packetBytesMax() - TransferWire.PART_OVERHEAD_BYTES;
+    return TransferWire.partBytesMax(link.packetBytesMax());
   }
 
   private Optional<Link> link(LinkName name) {
@@ -150,12 +157,29 @@ public final class TransferRouter {
   }
 
   public static Optional<Hop> hop(Author to, SwarmNode core, NodeDriver driver) {
+    return firstHop(to, core, member -> core.hopTo(member, name -> link(name, driver).isPresent()));
+  }
+
+  /** Like {@link #hop}, but also tries the way that worked before a link's short break. */
+  public static Optional<Hop> likelyHop(Author to, SwarmNode core, NodeDriver driver) {
+    return hop(to, core, driver)
+        .or(
+            () ->
+                firstHop(
+                    to,
+                    core,
+                    member -> core.formerHopTo(member, name -> link(name, driver).isPresent())));
+  }
+
+  private static Optional<Hop> firstHop(
+      Author to, SwarmNode core, Function<Author, Optional<Hop>> direct) {
     // A packet reaches a metered member by its own topic, not by a feed.
     return Hops.firstHop(
         to,
         core,
         member ->
-            core.hopTo(member, name -> link(name, driver).isPresent())
+            direct
+                .apply(member)
                 .map(hop -> new Hop(hop.link(), hop.channel(), member, 0, hop.cost())));
   }
 
@@ -175,7 +199,7 @@ public final class TransferRouter {
   }
 
   private Optional<NextHop> nextHop(Author member, SwarmNode core) {
-    return hop(member, core)
+    return likelyHop(member, core, driver.get())
         .filter(hop -> link(hop.link()).isPresent() && NodeId.isLegal(core.nameOf(hop.next())))
         .map(
             hop ->

@@ -165,7 +165,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     if (member.equals(core.self())) {
       return Optional.of(new PacketRoute(Optional.empty(), false, false));
     }
-    return TransferRouter.hop(member, core, node.driver())
+    return TransferRouter.likelyHop(member, core, node.driver())
         .map(
             hop ->
                 new PacketRoute(
@@ -178,7 +178,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   public boolean isNear(Author member, SwarmNode core) {
     return member.equals(core.self())
         || (core.isLocal(member)
-            && route(member, core).filter(route -> !route.metered()).isPresent());
+            && TransferRouter.hop(member, core, node.driver())
+                .filter(hop -> hop.cost() != Hop.Cost.MONEY)
+                .isPresent());
   }
 
   @Override

@@ -86,7 +86,9 @@ class RequestWindowTest {
       }
       Part part = parts.remove();
       now = part.millis();
-      part.source().window.onPartReceived(STREAM, 0, part.offset(), part.length(), (long) now);
+      part.source()
+          .window
+          .onPartReceived(STREAM, 0, part.offset(), part.length(), part.length(), (long) now);
       part.source().bytesPerSecond +=
           now < MEASURED_FROM_MILLIS ? 0 : (double) part.length() / MEASURED_SECONDS;
     }
@@ -103,6 +105,7 @@ class RequestWindowTest {
     "100000, 700, 1",
     "1000000, 100, 1",
     "12500000, 5, 1",
+    "2500000, 600, 1",
     "50000, 50, 50"
   })
   void filesFillTheLineButNotItsQueue(long bytesPerSecond, long roundTripMillis, int count) {
