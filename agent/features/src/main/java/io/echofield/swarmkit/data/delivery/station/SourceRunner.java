@@ -175,9 +175,10 @@ public final class SourceRunner implements RunningSource {
   private void fail(IOException error) {
     failure = Optional.of(error);
     retryMillis = LinkThread.monoMillis() + Worker.RETRY_MILLIS;
-    summary = summaryWith(SourceFaults.notRecorded(state, error));
-    // A closed worker cleans up next, without the interrupt that would keep it from syncing.
+    // The interrupt of a closed worker is no fault of the disk. It cleans up next, and can then
+    // sync.
     if (!worker.isClosed()) {
+      summary = summaryWith(SourceFaults.notRecorded(state, error));
       closeInput();
     }
   }
