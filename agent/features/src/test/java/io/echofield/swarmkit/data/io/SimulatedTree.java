@@ -45,6 +45,7 @@ public final class SimulatedTree implements FileTree {
   public long reserveBytes;
   public final Set<String> denied = new HashSet<>();
   public long operations;
+  public long readBytes;
 
   /** Whether {@link #put} gives a new file the inode number that was freed last, as ext4 does. */
   public boolean reusesInodes;
@@ -365,6 +366,7 @@ public final class SimulatedTree implements FileTree {
       if (offset + length > inode.data.length) {
         throw new EOFException();
       }
+      readBytes += length;
       return Bytes.copyOf(inode.data, (int) offset, (int) offset + length);
     }
 

@@ -42,6 +42,8 @@ public final class FileSource implements Source, AutoCloseable {
   private static final int PIECE_BYTES_MIN = 32 * 1_024;
   private static final int PIECE_BYTES_FIRST = 256 * 1_024;
   private static final long QUICK_PIECE_MILLIS = 10_000;
+  private static final long NEXT_PIECE_MILLIS = 40_000;
+  private static final int GROWTH_FACTOR_MAX = 16;
   private static final long SLOW_PIECE_MILLIS = 60_000;
 
   private static final int CARRIED_PIECE_BYTES_MIN = 256 * 1_024;
@@ -155,7 +157,9 @@ public final class FileSource implements Source, AutoCloseable {
     if (discarded || millis > SLOW_PIECE_MILLIS) {
       pieceBytes = Math.max(PIECE_BYTES_MIN, pieceBytes / 2);
     } else if (millis < QUICK_PIECE_MILLIS) {
-      pieceBytes = Math.max(pieceBytes, Math.min(PieceFormat.CONTENT_BYTES_MAX, 4 * size));
+      long factor = Math.min(GROWTH_FACTOR_MAX, NEXT_PIECE_MILLIS / Math.max(1, millis));
+      pieceBytes =
+          Math.max(pieceBytes, (int) Math.min(PieceFormat.CONTENT_BYTES_MAX, size * factor));
     }
   }
 
@@ -175,7 +179,7 @@ public final class FileSource implements Source, AutoCloseable {
     exchange.offered().map(offers::offer).ifPresent(report::setOffer);
     long wakeMillis = exchange.step(report.build(), receiptNeededMillis(report.getSummary()));
     if (folderFault.isEmpty()) {
-      wakeMillis = Math.min(wakeMillis, stream.nextAdvanceMillis());
+      wakeMillis = Math.min(wakeMillis, Math.min(stream.hashAhead(), stream.nextAdvanceMillis()));
     }
     return Math.max(0, wakeMillis - stream.now());
   }

@@ -181,6 +181,7 @@ final class FileTracker implements FileDeleter.Changes {
     }
     if (known.queue().hasUndeliveredData()) {
       index.queue(path, file, known.stage());
+      files.large().onReady(path, file);
       if (known.stage() != Stage.SETTLING && !file.is(Mark.GROWN)) {
         // It does not settle again, and its old record would not recognise it under a new name.
         rewriteSyncMillis = Math.min(rewriteSyncMillis, clock.getAsLong() + source.settleMillis());
@@ -257,6 +258,7 @@ final class FileTracker implements FileDeleter.Changes {
           .ifPresent(
               file -> {
                 ready.add(path);
+                files.large().onReady(path, file.record());
                 readyCount++;
                 deleter.ifPresent(running -> running.onFileReady(file.record()));
               });
@@ -325,7 +327,7 @@ final class FileTracker implements FileDeleter.Changes {
     }
   }
 
-  /** Returns the file that has been ready for the longest time, without removing it. */
+  /** Returns the file that is sent next, without removing it. */
   Optional<Candidate> peekReady() {
     for (; ready.peek().isPresent(); ready.remove()) {
       String path = ready.peek().orElseThrow();
@@ -338,7 +340,8 @@ final class FileTracker implements FileDeleter.Changes {
         continue;
       }
       Optional<Candidate> candidate = checkReady(path, known);
-      if (candidate.isPresent()) {
+      if (candidate.isPresent()
+          && !ready.postpone(path, files.large().rank(path, candidate.get().record()))) {
         return candidate;
       }
     }

@@ -116,7 +116,15 @@ public final class FolderInput implements SourceInput {
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
     FolderStream stream =
         new FolderStream(
-            source, folder, disks, state, watch, clocks, random.nextLong() | 1, random);
+            source,
+            folder,
+            disks,
+            state,
+            watch,
+            clocks,
+            random.nextLong() | 1,
+            LargeFiles.BYTES_MIN,
+            random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }

@@ -42,6 +42,7 @@ final class FolderStream implements Closeable {
    * @param state the folder for the stream's own files
    * @param watcher starts to watch a folder for changes, and returns false if it cannot
    * @param runId differs from that of all other runs, also of a reinstalled station, and is not 0
+   * @param largeBytes the size from which files are {@link LargeFiles}
    */
   FolderStream(
       FolderSetting source,
@@ -51,6 +52,7 @@ final class FolderStream implements Closeable {
       Predicate<String> watcher,
       MachineClocks clocks,
       long runId,
+      long largeBytes,
       RandomGenerator random)
       throws IOException {
     this.source = source;
@@ -59,7 +61,14 @@ final class FolderStream implements Closeable {
     this.clock = new SourceClock(clocks, source.expectMillis().isPresent(), checkpoint.times());
     this.files =
         SourceFiles.open(
-            source, folder, disks, state, checkpoint.get().getSeriesList(), runId, this::now);
+            source,
+            folder,
+            disks,
+            state,
+            checkpoint.get().getSeriesList(),
+            runId,
+            largeBytes,
+            this::now);
     this.index = files.index();
     this.tracker = new FileTracker(source, files);
     this.scanner = new FolderScanner(files, tracker, watcher);
@@ -105,6 +114,12 @@ final class FolderStream implements Closeable {
     if (clock.pollSave()) {
       saveClock();
     }
+  }
+
+  /** Continues to hash the large files that wait, and returns when that is due next. */
+  long hashAhead() {
+    files.large().advance(chain::isSending);
+    return files.large().nextMillis();
   }
 
   /** Begins a wait for the files that are settling now, or continues an earlier wait. */

@@ -65,7 +65,7 @@ final class PieceChain implements ReportRuns {
     this.random = random;
     this.index = files.index();
     this.history = new PieceHistory(files.state());
-    this.planner = new PiecePlanner(files.folder(), tracker, random);
+    this.planner = new PiecePlanner(files.folder(), files.large(), tracker, random);
     this.rewinder = new Rewinder(source, files, tracker, history, fixed);
     this.reusesContent = checkpoint.get().getReusesContent();
   }
@@ -136,6 +136,14 @@ final class PieceChain implements ReportRuns {
 
   private boolean hasDataToPlan() {
     return !tracker.ready().isEmpty() || checkpoint.get().hasUnfinished();
+  }
+
+  /** Whether a file is in the outstanding piece, or partly sent. */
+  boolean isSending(String path) {
+    return checkpoint.get().getUnfinished().getPath().equals(path)
+        || outstanding
+            .filter(piece -> piece.getHeader().getSegments(0).getPath().equals(path))
+            .isPresent();
   }
 
   /** Whether a piece is known to have led to the position. */

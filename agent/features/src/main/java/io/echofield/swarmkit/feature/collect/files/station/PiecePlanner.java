@@ -37,6 +37,7 @@ final class PiecePlanner {
   private static final long TIME_TOLERANCE_NANOS = 2_000_000_000L;
 
   private final FileTree folder;
+  private final LargeFiles large;
   private final FileTracker tracker;
   private final RandomGenerator random;
 
@@ -49,8 +50,9 @@ final class PiecePlanner {
   /** A version of a file, with what the station keeps about it. */
   private record Version(FileSegment segment, long fingerprint, int bodyCheck) {}
 
-  PiecePlanner(FileTree folder, FileTracker tracker, RandomGenerator random) {
+  PiecePlanner(FileTree folder, LargeFiles large, FileTracker tracker, RandomGenerator random) {
     this.folder = folder;
+    this.large = large;
     this.tracker = tracker;
     this.random = random;
   }
@@ -188,8 +190,8 @@ final class PiecePlanner {
         !file.delivered().renamed() || (reusesContent && tracker.isConfirmed(file.delivered()));
     TrackedFile.Delivered earlier = isUsable ? file.delivered() : TrackedFile.Delivered.NOTHING;
     VersionDigest digest;
-    try (FileTree.Handle content = folder.openToRead(file.path())) {
-      digest = VersionDigest.of(content, stat.size(), earlier);
+    try {
+      digest = large.takeDigest(file, earlier);
     } catch (EOFException e) {
       tracker.requeue(file.path(), false);
       return Optional.empty();

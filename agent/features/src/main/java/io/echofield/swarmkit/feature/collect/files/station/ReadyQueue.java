@@ -1,14 +1,27 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.FileTree;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The order in which files are sent. Those that the receiver cannot take are <i>deferred</i> until
- * no other is ready. Not thread-safe.
+ * The order in which files are sent: by {@link Rank}, and then the oldest first. Those that the
+ * receiver cannot take are <i>deferred</i> until no other is ready. Not thread-safe.
  */
 final class ReadyQueue {
-  private final PathQueue ready;
+  /** A file's rank is looked up when its turn comes, because it may grow while it waits. */
+  enum Rank {
+    SMALL,
+    HASHED,
+    UNREAD
+  }
+
+  private final Map<Rank, PathQueue> ready = new EnumMap<>(Rank.class);
+
+  /** The rank of the file that {@link #peek} has returned. */
+  private Rank present = Rank.SMALL;
 
   /** Each item has the room that its file needs. */
   private final PathQueue deferred;
@@ -20,20 +33,40 @@ final class ReadyQueue {
   private String retried = "";
 
   ReadyQueue(FileTree state) {
-    this.ready = new PathQueue(state, "ready");
+    for (Rank rank : Rank.values()) {
+      ready.put(rank, new PathQueue(state, rank.name()));
+    }
     this.deferred = new PathQueue(state, "deferred");
   }
 
   void add(String path) {
-    ready.add(new PathQueue.Item(path, 0));
+    ready.get(Rank.SMALL).add(new PathQueue.Item(path, 0));
   }
 
   Optional<String> peek() {
-    return ready.peek().map(PathQueue.Item::path);
+    present =
+        Stream.of(Rank.values())
+            .filter(rank -> ready.get(rank).size() > 0)
+            .findFirst()
+            .orElse(Rank.SMALL);
+    return ready.get(present).peek().map(PathQueue.Item::path);
   }
 
+  /**
+   * Adds the file that {@link #peek} has returned to a later rank. Returns false if its rank is not
+   * later.
+   */
+  boolean postpone(String path, Rank rank) {
+    boolean isLater = rank.compareTo(present) > 0;
+    if (isLater) {
+      ready.get(rank).add(new PathQueue.Item(path, 0));
+    }
+    return isLater;
+  }
+
+  /** Removes the file that {@link #peek} has returned. */
   void remove() {
-    ready.remove();
+    ready.get(present).remove();
   }
 
   /**
@@ -88,14 +121,14 @@ final class ReadyQueue {
   }
 
   boolean hasUndeferred() {
-    return ready.size() > 0;
+    return ready.values().stream().anyMatch(queue -> queue.size() > 0);
   }
 
   boolean isEmpty() {
-    return ready.size() + deferred.size() == 0;
+    return !hasUndeferred() && deferred.size() == 0;
   }
 
   boolean hasOverflowed() {
-    return ready.hasOverflowed() || deferred.hasOverflowed();
+    return ready.values().stream().anyMatch(PathQueue::hasOverflowed) || deferred.hasOverflowed();
   }
 }

@@ -23,6 +23,7 @@ record SourceFiles(
     MissingFiles missing,
     LossDetector lossDetector,
     KeepRules keepRules,
+    LargeFiles large,
     LongSupplier clock) {
 
   /** Opens the records, without touching the source's folder. The caller must close the index. */
@@ -33,6 +34,7 @@ record SourceFiles(
       FileTree state,
       List<SeriesStart> series,
       long runId,
+      long largeBytes,
       LongSupplier clock)
       throws IOException {
     LossRecord losses = new LossRecord(state, runId);
@@ -49,6 +51,7 @@ record SourceFiles(
         missing,
         new LossDetector(source, index, losses, missing, offered, clock),
         new KeepRules(folder, index, series, clock),
+        new LargeFiles(largeBytes, source.settleMillis(), folder, state, index, clock),
         clock);
   }
 }

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.Optional;
@@ -24,33 +24,65 @@ record VersionDigest(Bytes hash, int bodyCheck, boolean extendsDelivered, Option
   /** A smaller file has too little body to be recognised by it. */
   private static final int FILE_BYTES_MIN = 1_024;
 
-  /** Reads the first {@code size} bytes of a file once. */
-  static VersionDigest of(Manifest.Content file, long size, Delivered delivered)
-      throws IOException {
-    Bytes first = file.read(0, (int) Math.min(PieceFormat.HEAD_BYTES_MAX, size));
-    Body body = new Body(size);
-    Body earlierBody = new Body(delivered.size());
-    Manifest.Content checked =
-        (offset, length) -> {
-          // A recorder may change its header at any moment, and the hash must fit the bytes in
-          // `first`.
-          Bytes chunk =
-              offset < first.size()
-                  ? first.slice((int) offset, (int) Math.min(first.size(), offset + length))
-                  : Bytes.EMPTY;
-          chunk = chunk.concat(file.read(offset + chunk.size(), length - chunk.size()));
-          body.add(offset, chunk);
-          earlierBody.add(offset, chunk);
-          return chunk;
-        };
-    long common = Math.min(delivered.size(), size);
-    MessageDigest digest = SwarmHash.sha256();
-    ByteRanges.digest(checked, 0, common, digest);
-    boolean extendsDelivered = delivered.hash().equals(Bytes.copyOf(SwarmHash.peekDigest(digest)));
-    ByteRanges.digest(checked, common, size, digest);
-    Optional<Bytes> head =
-        extendsDelivered ? Optional.empty() : newHead(first, size, delivered, earlierBody.check());
-    return new VersionDigest(Bytes.copyOf(digest.digest()), body.check(), extendsDelivered, head);
+  /**
+   * Reads the first bytes of a file once, in as many steps as its caller likes. Not thread-safe.
+   */
+  static final class Reader {
+    private static final int CHUNK_BYTES = 128 * 1_024;
+
+    private final long size;
+    private final Delivered delivered;
+    private final MessageDigest digest;
+    private final Body body;
+    private final Body earlierBody;
+    private Bytes first = Bytes.EMPTY;
+    private boolean extendsDelivered;
+    private long offset;
+
+    Reader(long size, Delivered delivered) {
+      this.size = size;
+      this.delivered = delivered;
+      this.digest = BulkCrypto.sha256(size);
+      this.body = new Body(size);
+      this.earlierBody = new Body(delivered.size());
+    }
+
+    /** Reads about this many more bytes, and returns the digest after the last. */
+    Optional<VersionDigest> read(Manifest.Content file, long bytes) throws IOException {
+      long common = Math.min(delivered.size(), size);
+      long start = offset;
+      while (true) {
+        if (offset == common) {
+          extendsDelivered = delivered.hash().equals(Bytes.copyOf(SwarmHash.peekDigest(digest)));
+        }
+        if (offset == size) {
+          return Optional.of(result());
+        } else if (offset - start >= bytes) {
+          return Optional.empty();
+        }
+        add(
+            file.read(
+                offset, (int) Math.min(CHUNK_BYTES, (offset < common ? common : size) - offset)));
+      }
+    }
+
+    private void add(Bytes chunk) {
+      // A recorder may change its header at any moment, and the hash must fit the bytes in `first`.
+      int missing = Math.min(PieceFormat.HEAD_BYTES_MAX - first.size(), chunk.size());
+      first = first.concat(chunk.slice(0, missing));
+      chunk.into(digest);
+      body.add(offset, chunk);
+      earlierBody.add(offset, chunk);
+      offset += chunk.size();
+    }
+
+    private VersionDigest result() {
+      Optional<Bytes> head =
+          extendsDelivered
+              ? Optional.empty()
+              : newHead(first, size, delivered, earlierBody.check());
+      return new VersionDigest(Bytes.copyOf(digest.digest()), body.check(), extendsDelivered, head);
+    }
   }
 
   /**
@@ -90,7 +122,7 @@ record VersionDigest(Bytes hash, int bodyCheck, boolean extendsDelivered, Option
       long from = Math.max(offset, headBytes(size));
       long to = Math.min(offset + chunk.size(), size);
       if (from < to) {
-        crc.update(chunk.toArray(), (int) (from - offset), (int) (to - from));
+        crc.update(chunk.lend(), (int) (from - offset), (int) (to - from));
       }
     }
 

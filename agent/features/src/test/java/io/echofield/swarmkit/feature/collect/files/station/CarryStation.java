@@ -20,6 +20,10 @@ final class CarryStation extends CarryMachine implements RunningSource {
   final SimulatedDisks disks = new SimulatedDisks();
   final SimulatedTree state = addDisk(sim.random);
   boolean linkUp;
+
+  /** Applies from the next start. */
+  long largeBytes = LargeFiles.BYTES_MIN;
+
   FolderStream stream;
   FileSource sender;
 
@@ -37,7 +41,15 @@ final class CarryStation extends CarryMachine implements RunningSource {
   void open() throws IOException {
     stream =
         new FolderStream(
-            source, folder, disks, state, path -> true, sim::now, session + 1, sim.random);
+            source,
+            folder,
+            disks,
+            state,
+            path -> true,
+            sim::now,
+            session + 1,
+            largeBytes,
+            sim.random);
     sender =
         new FileSource(
             source,

@@ -53,9 +53,14 @@ class CollectCrashTest {
   private final Set<Runnable> sideBackups = new HashSet<>();
 
   private boolean isLogComplete = true;
+  private long largeBytes = LargeFiles.BYTES_MIN;
 
   static LongStream seeds() {
     return Sizes.seeds("collect.seeds", 40, 1_000);
+  }
+
+  static LongStream seedsWithLargeFiles() {
+    return Sizes.seeds("collect.seeds", 10, 300);
   }
 
   @AfterAll
@@ -72,6 +77,7 @@ class CollectCrashTest {
         new CollectSimulation(
             seed,
             CollectSimulation.sourceWith(DELETIONS.get(Math.floorMod(seed, DELETIONS.size()))));
+    sim.largeBytes = largeBytes;
     copies = new BaseCopies(() -> sim.collected);
     audit = new SourceAudit(sim.fromOutside(), copies, sim::receivedSources);
     // A full disk cannot wait for a new receipt.
@@ -94,6 +100,13 @@ class CollectCrashTest {
           "-Dechofield.collect.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(),
           e);
     }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seedsWithLargeFiles")
+  void alsoIfMostFilesAreHashedAhead(long seed) {
+    largeBytes = 2_000;
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(seed);
   }
 
   @Test

@@ -57,6 +57,7 @@ final class CollectSimulation extends SimulatedPieces {
   boolean lossy;
   boolean sourceRemoved;
   long sentNotes;
+  long largeBytes = LargeFiles.BYTES_MIN;
 
   /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
   boolean keepsRegistry;
@@ -231,6 +232,7 @@ final class CollectSimulation extends SimulatedPieces {
                     path -> true,
                     () -> now,
                     station.session + 1,
+                    largeBytes,
                     random);
             sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
           });

@@ -34,7 +34,15 @@ class FileTrackerTest {
   private void open(Optional<Long> deleteMillis) throws IOException {
     FolderSetting source = CollectSimulation.source(deleteMillis);
     SourceFiles files =
-        SourceFiles.open(source, folder, new SimulatedDisks(), state, List.of(), 1, () -> now);
+        SourceFiles.open(
+            source,
+            folder,
+            new SimulatedDisks(),
+            state,
+            List.of(),
+            1,
+            LargeFiles.BYTES_MIN,
+            () -> now);
     index = files.index();
     tracker = new FileTracker(source, files);
     tracker.reset();

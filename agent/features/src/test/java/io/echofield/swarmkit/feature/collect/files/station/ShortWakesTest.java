@@ -35,6 +35,7 @@ class ShortWakesTest {
             path -> true,
             clocks,
             1,
+            LargeFiles.BYTES_MIN,
             random)) {
       for (long end = stream.now() + 240_000; stream.now() < end; ) {
         stream.advance();
