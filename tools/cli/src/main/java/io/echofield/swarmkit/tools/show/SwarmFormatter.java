@@ -332,7 +332,8 @@ public final class SwarmFormatter {
         .addIf(
             answer.admitsUnknown(),
             "",
-            "This node admits any machine now, because of swarm recover.")
+            "This node admits any machine now, because of swarm recover.",
+            "To end that: echofield swarm withdraw --all")
         .addSection(unknownLines(answer.unknown(), answer.admitsUnknown()))
         .toList();
   }
@@ -485,10 +486,11 @@ public final class SwarmFormatter {
   /** Reports which invitations were withdrawn. */
   public static List<String> formatWithdrawn(InvitationsWithdrawn answer) {
     List<InvitationRow> gone = answer.invitations();
-    if (gone.isEmpty()) {
-      return List.of("There was no open invitation.");
-    }
-    return gone.stream().map(SwarmFormatter::withdrawal).toList();
+    return new Lines()
+        .addIf(gone.isEmpty(), "There was no open invitation.")
+        .addAll(gone.stream().map(SwarmFormatter::withdrawal).toList())
+        .addIf(answer.admissionEnded(), "This node no longer admits unknown machines.")
+        .toList();
   }
 
   private static String withdrawal(InvitationRow invitation) {
@@ -631,8 +633,8 @@ public final class SwarmFormatter {
                 .orElse(List.of()))
         .addIf(
             admits,
-            "Until the next member is back, this node admits any machine, for one hour at",
-            "most. To get another hour, repeat this command.")
+            "This node admits any machine for one hour, or until a missing member is back.",
+            "For another hour, repeat this command. To end it: echofield swarm withdraw --all")
         .addAll(unknownLines(answer.unknown(), admits))
         .addAll(answer.inherited().map(SwarmFormatter::inheritedLines).orElse(List.of()))
         .addIf(

@@ -126,8 +126,11 @@ final class BrokerTakeover {
 
   /** Whether this node's broker or hub admits any machine now. */
   static boolean admitsUnknown(AgentNode node) {
-    return hasServer(node)
-        && TakeoverWindow.read(keysFolder(node)).isOpen(node.driver(), System.currentTimeMillis());
+    return hasServer(node) && window(node).isOpen(node.driver(), System.currentTimeMillis());
+  }
+
+  static TakeoverWindow window(AgentNode node) {
+    return TakeoverWindow.read(keysFolder(node));
   }
 
   /**
@@ -141,7 +144,7 @@ final class BrokerTakeover {
                 node.hub().map(HubHost::unknownLogins).stream())
             .toList();
     List<String> rejected = servers.stream().flatMap(one -> one.rejected().stream()).toList();
-    List<String> admitted = servers.stream().flatMap(one -> one.admitted().stream()).toList();
+    List<String> admitted = Stream.concat(window(node).admitted().stream(), servers.stream().flatMap(one -> one.admitted().stream())).toList();
     return (rejected.isEmpty() && admitted.isEmpty())
             || !node.driver().query(BrokerTakeover::isBase).join()
         ? new UnknownMachines(List.of(), List.of())

@@ -27,7 +27,15 @@ public final class OwnerAdvice {
               "echofield swarm backup FILE"));
     }
     List<String> rejected = BrokerTakeover.unknownMachines(node).rejected();
-    if (!rejected.isEmpty()) {
+    if (BrokerTakeover.admitsUnknown(node)) {
+      long millis = BrokerTakeover.window(node).remainingMillis(System.currentTimeMillis());
+      suggestions.add(
+          new Suggestion(
+              "after swarm recover, this node admits any machine for up to "
+                  + (millis + 59_999) / 60_000
+                  + " min more; end that when your machines are back",
+              "echofield swarm withdraw --all"));
+    } else if (!rejected.isEmpty()) {
       String more = rejected.size() == 1 ? "" : " and " + (rejected.size() - 1) + " more";
       suggestions.add(
           new Suggestion(

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import java.io.IOException;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
@@ -129,6 +132,15 @@ public final class SwarmInvite {
     Invitations all = node.admissions().invitations();
     Predicate<Invitation> unwanted = selector.map(SwarmInvite::matcherFor).orElse(each -> true);
     List<Invitation> withdrawn = all.withdraw(unwanted, now);
+    boolean endsAdmission = selector.isEmpty() && BrokerTakeover.admitsUnknown(node);
+    if (endsAdmission) {
+      TakeoverWindow window = BrokerTakeover.window(node);
+      try {
+        window.end();
+      } catch (IOException e) {
+        throw RefusalMapper.cannotWrite(window.keys(), e);
+      }
+    }
     node.broker().ifPresent(BrokerHost::refreshAccess);
     if (withdrawn.isEmpty() && selector.isPresent()) {
       throw new AgentException(
@@ -136,7 +148,7 @@ public final class SwarmInvite {
           "there is no open invitation " + selector.get(),
           "see: echofield swarm members");
     }
-    return new InvitationsWithdrawn(rows(withdrawn));
+    return new InvitationsWithdrawn(rows(withdrawn), endsAdmission);
   }
 
   private static Predicate<Invitation> matcherFor(String selector) {

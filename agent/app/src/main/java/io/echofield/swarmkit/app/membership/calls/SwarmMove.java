@@ -60,6 +60,7 @@ public final class SwarmMove {
           RecoveryMarker.FILE_NAME,
           TakeoverWindow.FILE_NAME,
           TakeoverWindow.PRESENT_FILE_NAME,
+          TakeoverWindow.ADMITTED_FILE_NAME,
           ServerKeys.INHERITED_FILE_NAME,
           KnownAddresses.FILE_NAME);
 

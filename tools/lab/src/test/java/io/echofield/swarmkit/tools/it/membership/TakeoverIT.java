@@ -122,7 +122,7 @@ class TakeoverIT {
     String van = hasBroker ? "van" : agents.get("van").node().identity().signer().author() + "";
     await(TIMEOUT)
         .untilAsserted(() -> assertThat(members().texts("rejected")).containsExactly(van));
-    assertThat(agents.get("restored").api().call("status", Map.of()).document().toString())
+    assertThat(status("restored"))
         .contains("rejects " + van, "echofield swarm recover FILE");
 
     AnswerFields recovered = ask("restored", "swarm.recover", Map.of("text", recovery));
@@ -137,9 +137,33 @@ class TakeoverIT {
             });
     assertThat(keyVersion("restored")).isEqualTo(keyVersion("van"));
 
+    agents.remove("restored").close();
+    start("restored", "base", hub);
+    assertThat(members().texts("came_in")).containsExactly("van");
+    assertThat(members().flag("admits_unknown")).isFalse();
+
     // If nobody is rejected, any member ends the hour.
     ask("restored", "swarm.recover", Map.of("text", recovery));
     await(TIMEOUT).until(() -> !members().flag("admits_unknown"));
+  }
+
+  @Test
+  @Shows("K-22")
+  void statusShowsTheOpenHourUntilItIsWithdrawn() throws Exception {
+    start("restored", "base", "");
+    ask("restored", "swarm.create", Map.of("title", "North Sea", "port", FreePort.find()));
+    String recovery = ask("restored", "swarm.backup", Map.of()).text("text");
+    ask("restored", "swarm.recover", Map.of("text", recovery));
+    assertThat(status("restored")).contains("admits any machine", "swarm withdraw --all");
+
+    assertThat(ask("restored", "swarm.withdraw", Map.of()).flag("admission_ended")).isTrue();
+
+    assertThat(status("restored")).doesNotContain("admits any machine");
+    assertThat(members().flag("admits_unknown")).isFalse();
+  }
+
+  private String status(String machine) {
+    return agents.get(machine).api().call("status", Map.of()).document().toString();
   }
 
   private void join(String machine, String link) throws Exception {
