@@ -168,7 +168,7 @@ public final class ContinuityMonitor {
         hasDuplicate
             ? lastBreak
             : recentBreak(nowWallMillis).map(ContinuityMonitor::withDuplicateGone);
-    return new ContinuityView(shown, node.ownLog.epoch(), writeError);
+    return new ContinuityView(shown, lastBreak.isPresent(), node.ownLog.epoch(), writeError);
   }
 
   private Optional<ContinuityBreak> recentBreak(long nowWallMillis) {

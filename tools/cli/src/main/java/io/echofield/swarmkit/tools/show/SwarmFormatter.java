@@ -349,10 +349,7 @@ public final class SwarmFormatter {
       lines
           .addParagraph(
               "Rejected at their last login: " + String.join(", ", unknown.rejected()) + ".")
-          .add(
-              admits
-                  ? "They can come in when they retry."
-                  : "If they joined after this base's backup, let them in: echofield swarm recover FILE");
+          .addIf(admits, "They can come in when they retry.");
     }
     return lines.toList();
   }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -149,6 +150,20 @@ final class BrokerTakeover {
             || !node.driver().query(BrokerTakeover::isBase).join()
         ? new UnknownMachines(List.of(), List.of())
         : node.driver().query(core -> withNames(core, rejected, admitted)).join();
+  }
+
+  /**
+   * Whether there is a sign that this node's roster may lack members: it was restored, or another
+   * node has had the authority key. A broker cannot tell them from strangers, because a password
+   * names no swarm.
+   */
+  static boolean mayLackMembers(SwarmNode node) {
+    RosterState roster = node.roster();
+    Stream<Member> removed =
+        roster.revoked().keySet().stream().flatMap(key -> roster.formerMember(key).stream());
+    return node.continuity(System.currentTimeMillis()).hadBreak()
+        || Stream.concat(roster.members().stream(), removed)
+            .anyMatch(member -> member.hasAuthority() && !member.author().equals(node.self()));
   }
 
   private static boolean isBase(SwarmNode node) {

@@ -35,14 +35,14 @@ public final class OwnerAdvice {
                   + (millis + 59_999) / 60_000
                   + " min more; end that when your machines are back",
               "echofield swarm withdraw --all"));
-    } else if (!rejected.isEmpty()) {
+    } else if (!rejected.isEmpty() && node.driver().query(BrokerTakeover::mayLackMembers).join()) {
       String more = rejected.size() == 1 ? "" : " and " + (rejected.size() - 1) + " more";
       suggestions.add(
           new Suggestion(
               "this node rejects "
                   + rejected.get(0)
                   + more
-                  + ", which may have joined after its backup",
+                  + "; only if you invited that machine after the backup, admit all machines for an hour, in which a stranger could read health",
               "echofield swarm recover FILE"));
     }
     return suggestions;

@@ -123,7 +123,7 @@ class TakeoverIT {
     await(TIMEOUT)
         .untilAsserted(() -> assertThat(members().texts("rejected")).containsExactly(van));
     assertThat(status("restored"))
-        .contains("rejects " + van, "echofield swarm recover FILE");
+        .contains("rejects " + van, "a stranger could read", "echofield swarm recover FILE");
 
     AnswerFields recovered = ask("restored", "swarm.recover", Map.of("text", recovery));
     assertThat(recovered.flag("only_base")).isTrue();
@@ -160,6 +160,21 @@ class TakeoverIT {
 
     assertThat(status("restored")).doesNotContain("admits any machine");
     assertThat(members().flag("admits_unknown")).isFalse();
+  }
+
+  @Test
+  void aBaseThatWasNeverRestoredDoesNotAdviseToAdmitAStranger() throws Exception {
+    int port = FreePort.find();
+    start("base", "base", "");
+    ask("base", "swarm.create", Map.of("title", "North Sea", "port", port));
+    String pin = agents.get("base").node().broker().orElseThrow().certificate().orElseThrow().pin().base64Url();
+    String link = "links: ['mqtts://localhost:" + port + "?swarm=true&pin=" + pin + "']";
+    start("other", "other", link);
+    ask("other", "swarm.create", Map.of("title", "North Sea", "no_broker", true));
+
+    await(TIMEOUT).until(() -> ask("base", "swarm.members", Map.of()).texts("rejected").contains("other"));
+
+    assertThat(status("base")).doesNotContain("swarm recover");
   }
 
   private String status(String machine) {
