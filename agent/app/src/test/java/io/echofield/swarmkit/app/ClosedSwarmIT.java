@@ -185,7 +185,7 @@ class ClosedSwarmIT {
       await(TIMEOUT).until(() -> done(van, "collect-diagnostics") == 1);
       ApiAnswer left = ok(van, "swarm.leave", Map.of());
       assertThat(left.document().get("left").toString())
-          .contains("North Sea", "at=base", "echofield swarm remove van-1");
+          .contains("North Sea", "at=base", "echofield swarm remove " + van.node().identity().signer().author());
       assertThat(van.api().call("status", Map.of()).document()).containsEntry("closed", false);
       assertThat(van.name().text()).isEqualTo("van-1");
       ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));

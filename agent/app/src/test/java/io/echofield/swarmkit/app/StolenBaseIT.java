@@ -100,6 +100,29 @@ class StolenBaseIT {
     }
   }
 
+  @Test
+  void twoSwarmsOfOneNameAreNotConfused() throws Exception {
+    try (Agent base = start("base");
+        Agent next = start("next");
+        Agent van = start("van")) {
+      ok(base, "swarm.create", Map.of("title", "North Sea"));
+      String recovery = ok(base, "swarm.backup", Map.of()).text("text");
+      ok(van, "join", Map.of("code", invite(base)));
+      ok(next, "swarm.create", Map.of("title", "North Sea"));
+      String file = ok(next, "swarm.invite", Map.of("node", "van", "offline", true)).text("membership");
+      assertThat(next.api().call("swarm.recover", Map.of("text", recovery)).text("error"))
+          .contains("another swarm of the same name");
+      assertThat(van.api().call("join", Map.of("membership", file)).text("error"))
+          .contains("another swarm of the same name");
+
+      Map<?, ?> left = (Map<?, ?>) ok(van, "join", Map.of("membership", file, "leave", true)).document().get("left");
+
+      Map<String, Object> advised = Map.of("node", left.get("command").toString().replace("echofield swarm remove ", ""));
+      assertThat(next.api().call("swarm.remove", advised).isError()).isTrue();
+      assertThat(ok(base, "swarm.remove", advised).text("node")).isEqualTo("van");
+    }
+  }
+
   private static String invite(Agent base) {
     return ok(base, "swarm.invite", Map.of()).text("code");
   }

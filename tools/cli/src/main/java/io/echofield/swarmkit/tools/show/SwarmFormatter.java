@@ -517,9 +517,9 @@ public final class SwarmFormatter {
   private static List<String> formerSwarmAdvice(FormerSwarm left) {
     String at =
         left.at().filter(names -> !names.isEmpty()).orElse("the machine that manages its members");
-    String type = "If " + quoted(left.title()) + " still lists it as a member, run on " + at + ":";
+    String type = "If its former swarm " + quoted(left.title()) + " still lists its old key, run on " + at + ":";
     return left.command()
-        .map(command -> new Lines().add(type, "  " + command).toList())
+        .map(command -> new Lines().addParagraph(type).add("  " + command).toList())
         .orElse(List.of());
   }
 

@@ -169,16 +169,19 @@ public final class MembershipFile {
     }
     AgentNode before = agent.node();
     boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
+    boolean changesSwarm = SwarmLeave.isInOtherSwarm(before, membership.swarm().credentials().swarmId());
     if (before.identity().signer().author().equals(membership.signer().author())) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "this machine is already %s".formatted(membership.node()),
           "delete the file; see: echofield swarm members");
     } else if (isMember && !leave) {
+      ClosedSwarm own = before.closedSwarm().orElseThrow();
+      String target = changesSwarm ? Preconditions.otherSwarm(membership.swarm().title(), own) : "another member of it";
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "%s belongs to the closed swarm \"%s\""
-              .formatted(before.settings().nodeId(), before.closedSwarm().orElseThrow().title()),
+          "%s belongs to the closed swarm \"%s\", and this file is for %s"
+              .formatted(before.settings().nodeId(), own.title(), target),
           "to leave it, add --leave");
     }
     Optional<FormerSwarm> left = isMember ? SwarmLeave.describeDeparture(before) : Optional.empty();
@@ -195,7 +198,7 @@ public final class MembershipFile {
         "cell", configured.cell(), Settings.CELL_DEFAULT, membership.cell());
     StoredSettings oldSettings =
         StoredSettings.read(new NodeFolders(configured.dataDir())).withNames(configured);
-    if (SwarmLeave.isInOtherSwarm(before, membership.swarm().credentials().swarmId())) {
+    if (changesSwarm) {
       oldSettings = SwarmLeave.withoutLinks(oldSettings, link -> false);
     }
     StoredSettings newSettings =

@@ -22,6 +22,11 @@ final class Preconditions {
                     "close it: echofield swarm create NAME, or join another: echofield join CODE"));
   }
 
+  /** Names a swarm other than {@code own} in a message. Titles are not unique. */
+  static String otherSwarm(String title, ClosedSwarm own) {
+    return title.equals(own.title()) ? "another swarm of the same name" : "\"" + title + "\"";
+  }
+
   static NodeId parseNodeName(String text) {
     try {
       return new NodeId(text.toLowerCase(Locale.ROOT));

@@ -99,7 +99,8 @@ public final class SwarmLeave {
       boolean dissolved = !node.authority().wasRemoved();
       return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved));
     }
-    String command = "echofield swarm remove " + node.settings().nodeId();
+    // The name would also match this node in its next swarm, which may have the same title and base.
+    String command = "echofield swarm remove " + node.identity().signer().author();
     return Optional.of(
         new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false));
   }

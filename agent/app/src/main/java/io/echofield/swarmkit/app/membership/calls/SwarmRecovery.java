@@ -122,8 +122,8 @@ public final class SwarmRecovery {
     if (!recovery.swarmId().equals(swarm.credentials().swarmId())) {
       throw new AgentException(
           Exit.DENIED,
-          "this recovery file is for \"%s\", but this node belongs to \"%s\""
-              .formatted(recovery.title(), swarm.title()),
+          "this recovery file is for %s, but this node belongs to \"%s\""
+              .formatted(Preconditions.otherSwarm(recovery.title(), swarm), swarm.title()),
           "run the command on a member of that swarm, or on a new machine");
     }
     requireIntact(recovery, swarm);
