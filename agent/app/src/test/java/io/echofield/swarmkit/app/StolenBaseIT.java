@@ -32,7 +32,8 @@ class StolenBaseIT {
     List<Bytes> stolen;
     try (Agent base = start("base")) {
       ok(base, "swarm.create", Map.of("title", "North Sea"));
-      recovery = ok(base, "swarm.backup", Map.of()).text("text");
+      addAccount(base, "watch");
+      recovery = ok(base, "swarm.backup", Map.of("settings", true)).text("text");
       stolen = keys(base);
     }
     try (Agent next = start("next")) {
@@ -40,9 +41,12 @@ class StolenBaseIT {
       BrokerCertificate.install(keysFolder(next), brokerKey(folder.resolve("base")));
       stolen.addAll(keys(next));
 
-      ok(next, "swarm.leave", Map.of());
-      ok(next, "swarm.create", Map.of("title", "South Sea"));
+      addAccount(next, "own");
 
+      assertThat(ok(next, "swarm.leave", Map.of()).document()).containsEntry("accounts_removed", List.of("watch"));
+      assertThat(ok(next, "swarm.create", Map.of("title", "South Sea")).document()).containsEntry("accounts_kept", List.of("own"));
+
+      assertThat(next.node().admissions().toolAccounts().all()).extracting(account -> account.name()).containsExactly("own");
       assertThat(keys(next)).doesNotContainAnyElementsOf(stolen);
       assertThat(ok(next, "swarm.members", Map.of()).rows("members"))
           .extracting(member -> member.get("self"))
@@ -121,6 +125,10 @@ class StolenBaseIT {
       assertThat(next.api().call("swarm.remove", advised).isError()).isTrue();
       assertThat(ok(base, "swarm.remove", advised).text("node")).isEqualTo("van");
     }
+  }
+
+  private static void addAccount(Agent agent, String name) throws Exception {
+    assertThat(agent.node().admissions().toolAccounts().add(name, List.of("swarm/#"), List.of())).isNotEmpty();
   }
 
   private static String invite(Agent base) {

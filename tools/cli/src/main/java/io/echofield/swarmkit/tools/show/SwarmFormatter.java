@@ -282,11 +282,20 @@ public final class SwarmFormatter {
     return lines.addSection(nextSteps(List.of(next))).toList();
   }
 
-  /** Explains what happened to the node's tasks from the open swarm. */
+  /** Explains what happened to the node's tasks and broker accounts from its earlier swarm. */
   private static List<String> earlierTaskLines(MovedTasks answer) {
     String kept = "It keeps " + Plural.of(answer.tasksKept(), "open task") + ".";
     String list = "  echofield task list --data-dir " + ShellWord.of(answer.archive().orElse(""));
-    return new Lines()
+    Lines lines = new Lines();
+    if (!answer.accountsRemoved().isEmpty()) {
+      lines.addParagraph("These broker accounts came from a recovery file, and were removed: " + String.join(", ", answer.accountsRemoved()) + ".");
+    }
+    if (!answer.accountsKept().isEmpty()) {
+      lines
+          .addParagraph("These broker accounts keep their passwords: " + String.join(", ", answer.accountsKept()) + ". If a thief may know one, remove it and add it again:")
+          .add("  echofield broker account remove NAME");
+    }
+    return lines
         .addIf(answer.tasksKept() > 0, kept)
         .addIf(answer.archive().isPresent(), "To see its earlier tasks:", list)
         .toList();

@@ -200,6 +200,13 @@ class FleetCommandsTest {
   }
 
   @Test
+  void createListsTheAccountsThatItKeeps() throws IOException {
+    agent.answers("swarm.create", CREATED.formatted("").replace("{\"schema\"", "{\"accounts_kept\":[\"watch\"],\"schema\""));
+    assertThat(agent.run("swarm", "create", "North Sea")).isZero();
+    assertThat(agent.out()).contains("passwords: watch.", "echofield broker account remove NAME");
+  }
+
+  @Test
   void joinSaysWhatBecomesOfTheMemberThatWasCopied() throws IOException {
     agent.answers(
         "join",

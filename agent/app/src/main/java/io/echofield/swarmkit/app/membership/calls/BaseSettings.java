@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.app.membership.LineSet;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -30,6 +31,9 @@ final class BaseSettings {
   /** The folder, in the data folder, with the lost base's settings. Nothing reads it. */
   private static final String REVIEW_FOLDER = "recovered-settings";
 
+  /** The file, in the keys folder, with the password hashes that recovery files contained. */
+  static final String RECOVERED_FILE_NAME = "takeover.accounts";
+
   /** The limit that a configuration file has. */
   private static final int FILE_BYTES_MAX = 65_536;
 
@@ -53,6 +57,18 @@ final class BaseSettings {
         ToolAccounts.FILE_NAME,
         ToolAccounts.format(agent.node().admissions().toolAccounts().all()));
     return new BaseSettingsText(System.currentTimeMillis(), contentByName);
+  }
+
+  /** Returns the node's accounts that still have the password from a recovery file. */
+  static List<ToolAccount> recoveredAccounts(AgentNode node) {
+    List<String> hashes = LineSet.read(recoveredFile(node));
+    return node.admissions().toolAccounts().all().stream()
+        .filter(account -> hashes.contains(account.passwordHash().hex()))
+        .toList();
+  }
+
+  private static Path recoveredFile(AgentNode node) {
+    return new NodeFolders(node.settings().dataDir()).keys().resolve(RECOVERED_FILE_NAME);
   }
 
   private static void add(Map<String, String> contentByName, String name, Path file)
@@ -87,6 +103,7 @@ final class BaseSettings {
           accountsText == null
               ? List.of()
               : ToolAccounts.parse(Path.of("recovery file"), accountsText);
+      LineSet.add(recoveredFile(node), accounts.stream().map(one -> one.passwordHash().hex()).toList());
       // A repeated command must not bring back an account that was removed since.
       if (!wasBase || !own.isChangedAfter(lost.writtenMillis())) {
         own.inherit(accounts);

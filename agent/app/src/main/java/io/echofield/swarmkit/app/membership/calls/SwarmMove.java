@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
+import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
@@ -61,6 +63,7 @@ public final class SwarmMove {
           TakeoverWindow.FILE_NAME,
           TakeoverWindow.PRESENT_FILE_NAME,
           TakeoverWindow.ADMITTED_FILE_NAME,
+          BaseSettings.RECOVERED_FILE_NAME,
           ServerKeys.INHERITED_FILE_NAME,
           KnownAddresses.FILE_NAME);
 
@@ -111,6 +114,11 @@ public final class SwarmMove {
             : before.driver().query(OpenTasks::createdBy).join();
     boolean hadTasks = before.driver().query(OpenTasks::hasAny).join();
     Author oldKey = before.identity().signer().author();
+    // The base that these accounts came from may have been stolen.
+    List<ToolAccount> removed = BaseSettings.recoveredAccounts(before);
+    List<ToolAccount> remaining =
+        before.admissions().toolAccounts().all().stream().filter(one -> !removed.contains(one)).toList();
+    List<String> keptNames = wasInClosedSwarm(before) ? names(remaining) : List.of();
     Optional<Path> archive =
         agent.change(
             before,
@@ -125,6 +133,9 @@ public final class SwarmMove {
                       newFolders -> {
                         installer.write(newFolders);
                         renewBrokerKey(before, newFolders);
+                        if (!removed.isEmpty()) {
+                          writeAccounts(newFolders, remaining);
+                        }
                       });
               boolean gaveUpKey =
                   archived.isPresent() && Files.exists(nodeKey(new NodeFolders(archived.get())));
@@ -141,10 +152,26 @@ public final class SwarmMove {
     if (!newKey.equals(oldKey)
         && before.identity().swarm().swarmId().equals(agent.node().identity().swarm().swarmId())) {
       // This machine was a clone, so the tasks stay with the original member.
-      return new MovedTasks(earlierTasks, 0);
+      return new MovedTasks(earlierTasks, 0, keptNames, names(removed));
     }
     int kept = OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();
-    return new MovedTasks(earlierTasks, kept);
+    return new MovedTasks(earlierTasks, kept, keptNames, names(removed));
+  }
+
+  private static List<String> names(List<ToolAccount> accounts) {
+    return accounts.stream().map(ToolAccount::name).toList();
+  }
+
+  private static void writeAccounts(NodeFolders newFolders, List<ToolAccount> accounts) throws AgentException {
+    try {
+      PrivateText.write(accountsFile(newFolders), ToolAccounts.format(accounts));
+    } catch (IOException e) {
+      throw RefusalMapper.cannotWrite(accountsFile(newFolders), e);
+    }
+  }
+
+  private static Path accountsFile(NodeFolders folders) {
+    return folders.keys().resolve(ToolAccounts.FILE_NAME);
   }
 
   /**
@@ -237,6 +264,9 @@ public final class SwarmMove {
           // The node joins the new swarm with a different key.
           move(nodeKey(folders), nodeKey(archived));
         }
+        if (Files.exists(accountsFile(new NodeFolders(committed)))) {
+          move(accountsFile(folders), accountsFile(archived));
+        }
         if (Files.exists(archived.store())) {
           archive = Optional.of(Files.move(archiveDraft, unusedArchivePath(folders)));
         } else {
@@ -251,6 +281,7 @@ public final class SwarmMove {
       moveKeys(SWARM_FILE_NAMES, newFolders, folders);
       moveKeys(BROKER_KEY_NAMES, newFolders, folders);
       move(nodeKey(newFolders), nodeKey(folders));
+      move(accountsFile(newFolders), accountsFile(folders));
       Path pendingKey = folders.keys().resolve(NodeKeyFile.PENDING_NAME);
       SecondCopy.update(pendingKey, () -> Files.deleteIfExists(pendingKey));
       FolderSync.force(folders.keys());
