@@ -166,6 +166,8 @@ class ClosedSwarmIT {
       assertThat(refused.document().toString()).contains("which still has: van-1", "swarm backup");
       assertThat(base.api().call("swarm.leave", Map.of()).text("error"))
           .isEqualTo(refused.text("error"));
+      assertThat(ok(base, "swarm.leave", Map.of("abandon", true, "dry_run", true)).document().get("left").toString())
+          .contains("abandoned=van-1", "dissolved=false");
       ok(base, "swarm.remove", Map.of("node", "van-1"));
       ok(base, "join", Map.of("code", code, "leave", true));
       // Its exit code also tells whether this machine is busy.

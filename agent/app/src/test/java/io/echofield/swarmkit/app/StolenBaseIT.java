@@ -42,8 +42,10 @@ class StolenBaseIT {
       stolen.addAll(keys(next));
 
       addAccount(next, "own");
+      ok(next, "swarm.invite", Map.of("node", "van", "offline", true));
+      ok(next, "swarm.remove", Map.of("node", "base", "stolen", true));
 
-      assertThat(ok(next, "swarm.leave", Map.of()).document()).containsEntry("accounts_removed", List.of("watch"));
+      assertThat(ok(next, "swarm.leave", Map.of("abandon", true)).document()).containsEntry("accounts_removed", List.of("watch"));
       assertThat(ok(next, "swarm.create", Map.of("title", "South Sea")).document()).containsEntry("accounts_kept", List.of("own"));
 
       assertThat(next.node().admissions().toolAccounts().all()).extracting(account -> account.name()).containsExactly("own");

@@ -84,7 +84,7 @@ final class OwnCalls {
             CallSignature.of("roster.take", file("page")).mutatingIdempotently("store the roster"),
             roster::importPage),
         ofRecord(
-                CallSignature.of("swarm.leave").mutating("leave the swarm"),
+                CallSignature.of("swarm.leave", flag("abandon")).mutating("leave the swarm"),
                 new SwarmLeave(agent)::leave)
             .withDryRun("dry_run"));
   }

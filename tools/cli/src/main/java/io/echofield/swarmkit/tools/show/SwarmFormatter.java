@@ -507,6 +507,13 @@ public final class SwarmFormatter {
   /** Explains what leaving the swarm means. */
   public static List<String> formatLeavePlan(SwarmLeft plan) {
     String title = quoted(plan.left().title());
+    if (plan.left().abandoned().isPresent()) {
+      return new Lines()
+          .addParagraph(plan.node() + " is the only base of " + title + ", which still has: " + plan.left().abandoned().orElseThrow()
+                  + ". If it leaves, they lose its broker, and nobody can invite or remove machines without a recovery file."
+                  + " Each must then move to a new swarm with join --leave.")
+          .toList();
+    }
     String what =
         plan.left().dissolved()
             ? " is the last member of " + title + ", which will be dissolved."

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import io.echofield.swarmkit.api.ApiAnswer;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
@@ -204,6 +206,24 @@ class FleetCommandsTest {
     agent.answers("swarm.create", CREATED.formatted("").replace("{\"schema\"", "{\"accounts_kept\":[\"watch\"],\"schema\""));
     assertThat(agent.run("swarm", "create", "North Sea")).isZero();
     assertThat(agent.out()).contains("passwords: watch.", "echofield broker account remove NAME");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, y, swarm leave, 0", "true, n, swarm leave, 77", "true, y, swarm leave --yes, 77", "false, y, swarm leave, 77"})
+  void onlyATypedAnswerAbandonsASwarm(boolean terminal, String typed, String command, int exit) throws IOException {
+    ScriptedAgent base =
+        new ScriptedAgent() {
+          @Override
+          public ApiAnswer call(String call, Map<String, Object> arguments) {
+            return arguments.containsKey("abandon") ? super.call(call, arguments) : ApiAnswer.error(Exit.DENIED, "only this machine", "");
+          }
+        };
+    base.answers("swarm.leave", "{\"schema\":\"x\",\"node\":\"base\",\"left\":{\"title\":\"Sea\",\"abandoned\":\"van\"}}");
+    base.atTerminal = terminal;
+    base.typed = typed + "\n";
+    assertThat(base.run(command.split(" ", -1))).isEqualTo(exit);
+    assertThat(base.asked.contains("swarm.leave {abandon=true}")).isEqualTo(exit == 0);
+    assertThat(base.err().contains("still has: van")).isEqualTo(terminal && !command.endsWith("--yes"));
   }
 
   @Test

@@ -184,7 +184,7 @@ public final class MembershipFile {
               .formatted(before.settings().nodeId(), own.title(), target),
           "to leave it, add --leave");
     }
-    Optional<FormerSwarm> left = isMember ? SwarmLeave.describeDeparture(before) : Optional.empty();
+    Optional<FormerSwarm> left = isMember ? SwarmLeave.describeDeparture(before, /* mayAbandon= */ false) : Optional.empty();
     if (!rename) {
       requireMatchingNode(
           before.settings().nodeId(),

@@ -119,7 +119,7 @@ public final class SwarmJoin {
     boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
     Optional<FormerSwarm> left = Optional.empty();
     if (isMember && arguments.flag("leave")) {
-      left = SwarmLeave.describeDeparture(before);
+      left = SwarmLeave.describeDeparture(before, /* mayAbandon= */ false);
       isMember = false;
     }
     Optional<SwarmId> currentSwarm =

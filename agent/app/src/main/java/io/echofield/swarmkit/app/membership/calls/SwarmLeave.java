@@ -37,7 +37,7 @@ public final class SwarmLeave {
     AgentNode before = agent.node();
     ClosedSwarm unused = Preconditions.requireClosedSwarm(before);
     String name = before.settings().nodeId().text();
-    FormerSwarm left = describeDeparture(before).orElseThrow();
+    FormerSwarm left = describeDeparture(before, arguments.flag("abandon")).orElseThrow();
     if (arguments.flag("dry_run")) {
       return new SwarmLeft(name, left, Optional.empty());
     }
@@ -76,10 +76,11 @@ public final class SwarmLeave {
    * Describes the swarm that the node leaves and the command that the remaining members must run;
    * empty for an open swarm. Call before the node moves.
    *
+   * @param mayAbandon whether the user accepts that the swarm loses its only authority key
    * @throws AgentException if the node holds the only authority key, so the swarm could never add
    *     or remove a machine again
    */
-  static Optional<FormerSwarm> describeDeparture(AgentNode node)
+  static Optional<FormerSwarm> describeDeparture(AgentNode node, boolean mayAbandon)
       throws AgentException, KeyException {
     if (node.closedSwarm().isEmpty()) {
       return Optional.empty();
@@ -88,21 +89,24 @@ public final class SwarmLeave {
     List<Member> others = node.authority().wasRemoved() ? List.of() : otherMembers(node);
     List<Member> operators = others.stream().filter(Member::hasAuthority).toList();
     if (!others.isEmpty() && operators.isEmpty() && node.authority().hasKey()) {
+      if (mayAbandon) {
+        return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), false, Optional.of(names(others))));
+      }
       throw new AgentException(
           Exit.DENIED,
           "only this machine can change the members of \"%s\", which still has: %s"
               .formatted(title, names(others)),
           "let one of them take over first: echofield swarm backup FILE, then there: echofield"
-              + " swarm recover FILE");
+              + " swarm recover FILE; or, to give up the swarm, type at a terminal, without --yes: echofield swarm leave");
     }
     if (others.isEmpty()) {
       boolean dissolved = !node.authority().wasRemoved();
-      return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved));
+      return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved, Optional.empty()));
     }
     // The name would also match this node in its next swarm, which may have the same title and base.
     String command = "echofield swarm remove " + node.identity().signer().author();
     return Optional.of(
-        new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false));
+        new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false, Optional.empty()));
   }
 
   private static List<Member> otherMembers(AgentNode node) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
       "Removes this machine from its closed swarm.",
       "It then belongs to no closed swarm, keeps its open tasks, and forgets its links to the",
       "swarm. The last machine dissolves the swarm. To leave for another swarm, run \"join",
-      "--leave CODE\"."
+      "--leave CODE\". The only base of other members must confirm at a terminal, without --yes."
     },
     footer = "  echofield swarm leave")
 public final class SwarmLeaveCommand extends Subcommand {
@@ -31,6 +31,12 @@ public final class SwarmLeaveCommand extends Subcommand {
   public Integer call() {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
+      // Only a typed answer gives up a swarm: --yes in a script must not do that.
+      boolean abandons = plan.exit() == Exit.DENIED && !globals.isYes() && Prompt.isPossible(globals);
+      if (abandons) {
+        ApiAnswer forced = agent.call(CALL, Map.of("dry_run", true, "abandon", true));
+        plan = forced.isError() ? plan : forced;
+      }
       if (plan.isError() || globals.isDryRun()) {
         return print(
             plan, (doc, colours, now) -> SwarmFormatter.formatLeavePlan(doc.as(SwarmLeft.class)));
@@ -38,7 +44,7 @@ public final class SwarmLeaveCommand extends Subcommand {
       if (!globals.isYes()) {
         confirm(AnswerFields.of(plan).as(SwarmLeft.class));
       }
-      ApiAnswer answer = request(CALL).withProgress("leaving the swarm").send(agent);
+      ApiAnswer answer = request(CALL).withIf(abandons, "abandon", true).withProgress("leaving the swarm").send(agent);
       return print(
           answer, (doc, colours, now) -> SwarmFormatter.formatLeft(doc.as(SwarmLeft.class)));
     }
