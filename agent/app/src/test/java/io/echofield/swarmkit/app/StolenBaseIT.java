@@ -102,6 +102,8 @@ class StolenBaseIT {
       ok(base, "swarm.remove", Map.of("node", "van"));
       ok(van, "join", Map.of("code", invite(base)));
 
+      assertThat(ok(van, "join", Map.of("code", invite(base), "leave", true)).document()).containsEntry("same_swarm", true);
+
       assertThat(keys(van)).isEqualTo(before);
     }
   }

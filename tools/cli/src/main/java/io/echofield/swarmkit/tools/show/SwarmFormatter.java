@@ -234,7 +234,11 @@ public final class SwarmFormatter {
                     + Table.printable(by));
     String before = answer.nodeBefore();
     boolean renamed = !before.isEmpty() && !before.equals(answer.node());
-    if (fields.as(SwarmJoined.ByFile.class).byFile()) {
+    boolean byFile = fields.as(SwarmJoined.ByFile.class).byFile();
+    if (answer.sameSwarm() && !answer.wasCopy()) {
+      lines.addParagraph("This is the same swarm as before" + (byFile ? "." : ", so it keeps its keys.") + " To move, use an invitation from the other swarm's base.");
+    }
+    if (byFile) {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
       lines.addAll(missingRoster(answer.node(), fields.as(RosterCopy.class)));

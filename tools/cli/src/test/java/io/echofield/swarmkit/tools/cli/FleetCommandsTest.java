@@ -227,6 +227,13 @@ class FleetCommandsTest {
   }
 
   @Test
+  void joinSaysThatLeaveLedToTheSameSwarm() throws IOException {
+    agent.answers("join", JOINED.replace("{\"schema\"", "{\"same_swarm\":true,\"schema\""));
+    assertThat(agent.run("join", CODE, "--leave")).isZero();
+    assertThat(agent.out()).contains("the same swarm as before, so it keeps its keys");
+  }
+
+  @Test
   void joinSaysWhatBecomesOfTheMemberThatWasCopied() throws IOException {
     agent.answers(
         "join",

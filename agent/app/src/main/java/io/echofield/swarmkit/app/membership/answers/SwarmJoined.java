@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param swarm the topic root
  * @param wasCopy whether the machine was a copy of a member, and now has its own key
+ * @param sameSwarm whether the machine was asked to leave its swarm, but joined the same one
  * @param moved the result of moving the node's tasks; empty if the node was already a member
  * @param accepts what the machine accepts from operators
  */
@@ -21,6 +22,7 @@ public record SwarmJoined(
     List<TriedLink> linkStates,
     boolean memberAlready,
     boolean wasCopy,
+    boolean sameSwarm,
     Optional<FormerSwarm> left,
     Optional<MovedTasks> moved,
     List<String> accepts) {
@@ -40,6 +42,7 @@ public record SwarmJoined(
       boolean memberAlready,
       boolean byFile,
       boolean rosterComplete,
+      boolean sameSwarm,
       Optional<FormerSwarm> left,
       MovedTasks moved,
       Optional<List<TriedLink>> linkStates,

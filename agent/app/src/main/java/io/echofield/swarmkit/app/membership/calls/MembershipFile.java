@@ -225,6 +225,7 @@ public final class MembershipFile {
         /* memberAlready= */ false,
         /* byFile= */ true,
         !membership.roster().isEmpty(),
+        isMember && !changesSwarm,
         left,
         moved,
         !links.isEmpty() && agent.isLive() ? Optional.of(tryLinks.get()) : Optional.empty(),

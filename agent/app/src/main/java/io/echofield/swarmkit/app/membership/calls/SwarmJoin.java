@@ -197,6 +197,7 @@ public final class SwarmJoin {
         linkStates,
         currentSwarm.isPresent(),
         wasCopy,
+        left.isPresent() && !changesSwarm,
         changesSwarm ? left : Optional.empty(),
         moved,
         Consent.of(agent.configured()).words());
