@@ -329,7 +329,7 @@ class FleetCommandsTest {
     assertThat(rights(file)).isEqualTo("rw-------");
     assertThat(agent.run("swarm", "backup", file.toString())).isEqualTo(Exit.CANNOT_CREATE);
     assertThat(agent.err()).contains("exists and was not changed");
-    assertThat(agent.asked).containsExactly("swarm.backup {}", "swarm.backup {written=true}");
+    assertThat(agent.asked).containsExactly("swarm.backup {}", "swarm.backup {written=true}", "link.list {}");
 
     agent.refuses("swarm.backup", Exit.DENIED, "van-2 has no authority");
     assertThat(agent.run("swarm", "backup", folder.resolve("other").toString()))
@@ -352,12 +352,12 @@ class FleetCommandsTest {
     assertThat(agent.run("swarm", "backup", file, "--passphrase")).isZero();
     assertThat(Path.of(file)).content().contains("iterations: 600000").doesNotContain("secret");
     assertThat(agent.asked)
-        .containsExactly("swarm.backup {settings=true}", "swarm.backup {written=true}");
+        .containsExactly("swarm.backup {settings=true}", "swarm.backup {written=true}", "link.list {}");
 
     agent.atTerminal = false;
     assertThat(agent.run("swarm", "recover", file)).isEqualTo(Exit.USAGE);
     assertThat(agent.err()).contains("--passphrase-file FILE");
-    assertThat(agent.asked).hasSize(2);
+    assertThat(agent.asked).hasSize(3);
     Path words = Files.writeString(folder.resolve("words"), "five gulls on a mast\n");
     assertThat(agent.run("swarm", "recover", file, "--passphrase-file", words.toString())).isZero();
     assertThat(agent.asked).last().isEqualTo("swarm.recover {text=secret words}");
@@ -382,6 +382,14 @@ class FleetCommandsTest {
     Path file = Files.createDirectory(folder.resolve("keys")).resolve("recovery");
     assertThat(agent.run("swarm", "backup", file.toString(), "-o", "json")).isZero();
     assertThat(agent.err().contains("travels to the stations")).isEqualTo(warns);
+  }
+
+  @Test
+  void backupWarnsOfAnInboxThatIsStillEmpty() throws IOException {
+    agent.answers("swarm.backup", BACKUP);
+    agent.answers("link.list", "{\"links\":[{\"kind\":\"inbox\",\"address\":\"" + folder + "\"}]}");
+    assertThat(agent.run("swarm", "backup", folder.resolve("recovery").toString())).isZero();
+    assertThat(agent.err()).contains("travels to the stations");
   }
 
   @Test

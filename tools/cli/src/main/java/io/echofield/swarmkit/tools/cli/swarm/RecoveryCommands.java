@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
+import io.echofield.swarmkit.api.node.LinkList;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
@@ -81,7 +83,7 @@ public final class RecoveryCommands {
         String text = backup.text().orElseThrow();
         target.write(secret.map(words -> EncryptedRecovery.encrypt(text, words)).orElse(text));
         AnswerPrinter.check(agent.call("swarm.backup", Map.of("written", true)));
-        if (isOnTravellingDrive(file)) {
+        if (isOnTravellingDrive(file, inboxFolders(agent))) {
           HintPrinter.warn(
               globals,
               file + " is on a drive that travels to the stations; move it to a safe place");
@@ -92,9 +94,24 @@ public final class RecoveryCommands {
       }
     }
 
+    /** Returns the folders of {@code sync inbox}. A drive there may still be empty. */
+    private static List<Path> inboxFolders(AgentCalls agent) {
+      ApiAnswer links = agent.call("link.list", Map.of());
+      return links.isError()
+          ? List.of()
+          : AnswerFields.of(links).as(LinkList.class).links().stream()
+              .filter(link -> link.kind().equals(Optional.of("inbox")))
+              .flatMap(link -> link.address().stream())
+              .map(Path::of)
+              .toList();
+    }
+
     /** Looks for a drive's content too, because /srv and /etc have a folder of the same name. */
-    private static boolean isOnTravellingDrive(Path file) {
+    private static boolean isOnTravellingDrive(Path file, List<Path> inboxes) {
       try {
+        if (inboxes.stream().anyMatch(inbox -> file.toAbsolutePath().normalize().startsWith(inbox))) {
+          return true;
+        }
         for (Path above = file.toRealPath().getParent(); above != null; above = above.getParent()) {
           String[] names = above.resolve(MediumFinder.FOLDER).toFile().list();
           if (names != null
