@@ -166,7 +166,11 @@ class ClosedSwarmIT {
       assertThat(refused.document().toString()).contains("which still has: van-1", "swarm backup");
       assertThat(base.api().call("swarm.leave", Map.of()).text("error"))
           .isEqualTo(refused.text("error"));
-      assertThat(ok(base, "swarm.leave", Map.of("abandon", true, "dry_run", true)).document().get("left").toString())
+      assertThat(
+              ok(base, "swarm.leave", Map.of("abandon", true, "dry_run", true))
+                  .document()
+                  .get("left")
+                  .toString())
           .contains("abandoned=van-1", "dissolved=false");
       ok(base, "swarm.remove", Map.of("node", "van-1"));
       ok(base, "join", Map.of("code", code, "leave", true));
@@ -187,7 +191,10 @@ class ClosedSwarmIT {
       await(TIMEOUT).until(() -> done(van, "collect-diagnostics") == 1);
       ApiAnswer left = ok(van, "swarm.leave", Map.of());
       assertThat(left.document().get("left").toString())
-          .contains("North Sea", "at=base", "echofield swarm remove " + van.node().identity().signer().author());
+          .contains(
+              "North Sea",
+              "at=base",
+              "echofield swarm remove " + van.node().identity().signer().author());
       assertThat(van.api().call("status", Map.of()).document()).containsEntry("closed", false);
       assertThat(van.name().text()).isEqualTo("van-1");
       ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));

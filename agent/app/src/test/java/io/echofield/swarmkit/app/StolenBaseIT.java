@@ -45,10 +45,14 @@ class StolenBaseIT {
       ok(next, "swarm.invite", Map.of("node", "van", "offline", true));
       ok(next, "swarm.remove", Map.of("node", "base", "stolen", true));
 
-      assertThat(ok(next, "swarm.leave", Map.of("abandon", true)).document()).containsEntry("accounts_removed", List.of("watch"));
-      assertThat(ok(next, "swarm.create", Map.of("title", "South Sea")).document()).containsEntry("accounts_kept", List.of("own"));
+      assertThat(ok(next, "swarm.leave", Map.of("abandon", true)).document())
+          .containsEntry("accounts_removed", List.of("watch"));
+      assertThat(ok(next, "swarm.create", Map.of("title", "South Sea")).document())
+          .containsEntry("accounts_kept", List.of("own"));
 
-      assertThat(next.node().admissions().toolAccounts().all()).extracting(account -> account.name()).containsExactly("own");
+      assertThat(next.node().admissions().toolAccounts().all())
+          .extracting(account -> account.name())
+          .containsExactly("own");
       assertThat(keys(next)).doesNotContainAnyElementsOf(stolen);
       assertThat(ok(next, "swarm.members", Map.of()).rows("members"))
           .extracting(member -> member.get("self"))
@@ -102,7 +106,8 @@ class StolenBaseIT {
       ok(base, "swarm.remove", Map.of("node", "van"));
       ok(van, "join", Map.of("code", invite(base)));
 
-      assertThat(ok(van, "join", Map.of("code", invite(base), "leave", true)).document()).containsEntry("same_swarm", true);
+      assertThat(ok(van, "join", Map.of("code", invite(base), "leave", true)).document())
+          .containsEntry("same_swarm", true);
 
       assertThat(keys(van)).isEqualTo(before);
     }
@@ -117,22 +122,27 @@ class StolenBaseIT {
       String recovery = ok(base, "swarm.backup", Map.of()).text("text");
       ok(van, "join", Map.of("code", invite(base)));
       ok(next, "swarm.create", Map.of("title", "North Sea"));
-      String file = ok(next, "swarm.invite", Map.of("node", "van", "offline", true)).text("membership");
+      String file =
+          ok(next, "swarm.invite", Map.of("node", "van", "offline", true)).text("membership");
       assertThat(next.api().call("swarm.recover", Map.of("text", recovery)).text("error"))
           .contains("another swarm of the same name");
       assertThat(van.api().call("join", Map.of("membership", file)).text("error"))
           .contains("another swarm of the same name");
 
-      Map<?, ?> left = (Map<?, ?>) ok(van, "join", Map.of("membership", file, "leave", true)).document().get("left");
+      Map<?, ?> left =
+          (Map<?, ?>)
+              ok(van, "join", Map.of("membership", file, "leave", true)).document().get("left");
 
-      Map<String, Object> advised = Map.of("node", left.get("command").toString().replace("echofield swarm remove ", ""));
+      Map<String, Object> advised =
+          Map.of("node", left.get("command").toString().replace("echofield swarm remove ", ""));
       assertThat(next.api().call("swarm.remove", advised).isError()).isTrue();
       assertThat(ok(base, "swarm.remove", advised).text("node")).isEqualTo("van");
     }
   }
 
   private static void addAccount(Agent agent, String name) throws Exception {
-    assertThat(agent.node().admissions().toolAccounts().add(name, List.of("swarm/#"), List.of())).isNotEmpty();
+    assertThat(agent.node().admissions().toolAccounts().add(name, List.of("swarm/#"), List.of()))
+        .isNotEmpty();
   }
 
   private static String invite(Agent base) {

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.app.membership;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -15,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The period after {@code swarm recover} on a new machine or a restored base, during which its

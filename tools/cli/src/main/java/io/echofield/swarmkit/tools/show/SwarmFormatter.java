@@ -236,7 +236,10 @@ public final class SwarmFormatter {
     boolean renamed = !before.isEmpty() && !before.equals(answer.node());
     boolean byFile = fields.as(SwarmJoined.ByFile.class).byFile();
     if (answer.sameSwarm() && !answer.wasCopy()) {
-      lines.addParagraph("This is the same swarm as before" + (byFile ? "." : ", so it keeps its keys.") + " To move, use an invitation from the other swarm's base.");
+      lines.addParagraph(
+          "This is the same swarm as before"
+              + (byFile ? "." : ", so it keeps its keys.")
+              + " To move, use an invitation from the other swarm's base.");
     }
     if (byFile) {
       lines.addIf(renamed, "It was called " + before + " before.");
@@ -292,11 +295,17 @@ public final class SwarmFormatter {
     String list = "  echofield task list --data-dir " + ShellWord.of(answer.archive().orElse(""));
     Lines lines = new Lines();
     if (!answer.accountsRemoved().isEmpty()) {
-      lines.addParagraph("These broker accounts came from a recovery file, and were removed: " + String.join(", ", answer.accountsRemoved()) + ".");
+      lines.addParagraph(
+          "These broker accounts came from a recovery file, and were removed: "
+              + String.join(", ", answer.accountsRemoved())
+              + ".");
     }
     if (!answer.accountsKept().isEmpty()) {
       lines
-          .addParagraph("These broker accounts keep their passwords: " + String.join(", ", answer.accountsKept()) + ". If a thief may know one, remove it and add it again:")
+          .addParagraph(
+              "These broker accounts keep their passwords: "
+                  + String.join(", ", answer.accountsKept())
+                  + ". If a thief may know one, remove it and add it again:")
           .add("  echofield broker account remove NAME");
     }
     return lines
@@ -513,7 +522,12 @@ public final class SwarmFormatter {
     String title = quoted(plan.left().title());
     if (plan.left().abandoned().isPresent()) {
       return new Lines()
-          .addParagraph(plan.node() + " is the only base of " + title + ", which still has: " + plan.left().abandoned().orElseThrow()
+          .addParagraph(
+              plan.node()
+                  + " is the only base of "
+                  + title
+                  + ", which still has: "
+                  + plan.left().abandoned().orElseThrow()
                   + ". If it leaves, they lose its broker, and nobody can invite or remove machines without a recovery file."
                   + " Each must then move to a new swarm with join --leave.")
           .toList();
@@ -537,7 +551,12 @@ public final class SwarmFormatter {
   private static List<String> formerSwarmAdvice(FormerSwarm left) {
     String at =
         left.at().filter(names -> !names.isEmpty()).orElse("the machine that manages its members");
-    String type = "If its former swarm " + quoted(left.title()) + " still lists its old key, run on " + at + ":";
+    String type =
+        "If its former swarm "
+            + quoted(left.title())
+            + " still lists its old key, run on "
+            + at
+            + ":";
     return left.command()
         .map(command -> new Lines().addParagraph(type).add("  " + command).toList())
         .orElse(List.of());

@@ -2,9 +2,8 @@ package io.echofield.swarmkit.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import io.echofield.swarmkit.api.ApiAnswer;
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,27 +203,40 @@ class FleetCommandsTest {
 
   @Test
   void createListsTheAccountsThatItKeeps() throws IOException {
-    agent.answers("swarm.create", CREATED.formatted("").replace("{\"schema\"", "{\"accounts_kept\":[\"watch\"],\"schema\""));
+    agent.answers(
+        "swarm.create",
+        CREATED.formatted("").replace("{\"schema\"", "{\"accounts_kept\":[\"watch\"],\"schema\""));
     assertThat(agent.run("swarm", "create", "North Sea")).isZero();
     assertThat(agent.out()).contains("passwords: watch.", "echofield broker account remove NAME");
   }
 
   @ParameterizedTest
-  @CsvSource({"true, y, swarm leave, 0", "true, n, swarm leave, 77", "true, y, swarm leave --yes, 77", "false, y, swarm leave, 77"})
-  void onlyATypedAnswerAbandonsASwarm(boolean terminal, String typed, String command, int exit) throws IOException {
+  @CsvSource({
+    "true, y, swarm leave, 0",
+    "true, n, swarm leave, 77",
+    "true, y, swarm leave --yes, 77",
+    "false, y, swarm leave, 77"
+  })
+  void onlyATypedAnswerAbandonsASwarm(boolean terminal, String typed, String command, int exit)
+      throws IOException {
     ScriptedAgent base =
         new ScriptedAgent() {
           @Override
           public ApiAnswer call(String call, Map<String, Object> arguments) {
-            return arguments.containsKey("abandon") ? super.call(call, arguments) : ApiAnswer.error(Exit.DENIED, "only this machine", "");
+            return arguments.containsKey("abandon")
+                ? super.call(call, arguments)
+                : ApiAnswer.error(Exit.DENIED, "only this machine", "");
           }
         };
-    base.answers("swarm.leave", "{\"schema\":\"x\",\"node\":\"base\",\"left\":{\"title\":\"Sea\",\"abandoned\":\"van\"}}");
+    base.answers(
+        "swarm.leave",
+        "{\"schema\":\"x\",\"node\":\"base\",\"left\":{\"title\":\"Sea\",\"abandoned\":\"van\"}}");
     base.atTerminal = terminal;
     base.typed = typed + "\n";
     assertThat(base.run(command.split(" ", -1))).isEqualTo(exit);
     assertThat(base.asked.contains("swarm.leave {abandon=true}")).isEqualTo(exit == 0);
-    assertThat(base.err().contains("still has: van")).isEqualTo(terminal && !command.endsWith("--yes"));
+    assertThat(base.err().contains("still has: van"))
+        .isEqualTo(terminal && !command.endsWith("--yes"));
   }
 
   @Test
@@ -329,7 +342,8 @@ class FleetCommandsTest {
     assertThat(rights(file)).isEqualTo("rw-------");
     assertThat(agent.run("swarm", "backup", file.toString())).isEqualTo(Exit.CANNOT_CREATE);
     assertThat(agent.err()).contains("exists and was not changed");
-    assertThat(agent.asked).containsExactly("swarm.backup {}", "swarm.backup {written=true}", "link.list {}");
+    assertThat(agent.asked)
+        .containsExactly("swarm.backup {}", "swarm.backup {written=true}", "link.list {}");
 
     agent.refuses("swarm.backup", Exit.DENIED, "van-2 has no authority");
     assertThat(agent.run("swarm", "backup", folder.resolve("other").toString()))
@@ -352,7 +366,8 @@ class FleetCommandsTest {
     assertThat(agent.run("swarm", "backup", file, "--passphrase")).isZero();
     assertThat(Path.of(file)).content().contains("iterations: 600000").doesNotContain("secret");
     assertThat(agent.asked)
-        .containsExactly("swarm.backup {settings=true}", "swarm.backup {written=true}", "link.list {}");
+        .containsExactly(
+            "swarm.backup {settings=true}", "swarm.backup {written=true}", "link.list {}");
 
     agent.atTerminal = false;
     assertThat(agent.run("swarm", "recover", file)).isEqualTo(Exit.USAGE);

@@ -11,4 +11,8 @@ import java.util.Optional;
  * @param abandoned the names of the members that are left without the authority key
  */
 public record FormerSwarm(
-    String title, Optional<String> at, Optional<String> command, boolean dissolved, Optional<String> abandoned) {}
+    String title,
+    Optional<String> at,
+    Optional<String> command,
+    boolean dissolved,
+    Optional<String> abandoned) {}

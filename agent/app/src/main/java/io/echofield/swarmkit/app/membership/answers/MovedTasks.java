@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.membership.answers;
 
-import java.util.List;
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,4 +12,9 @@ import java.util.Optional;
  * @param accountsKept the broker accounts that still work; empty after an open swarm
  * @param accountsRemoved the broker accounts that were removed, because a recovery file had them
  */
-public record MovedTasks(Optional<String> archive, int tasksKept, List<String> accountsKept, List<String> accountsRemoved) implements Inlined {}
+public record MovedTasks(
+    Optional<String> archive,
+    int tasksKept,
+    List<String> accountsKept,
+    List<String> accountsRemoved)
+    implements Inlined {}

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.membership.calls;
 
-import io.echofield.swarmkit.app.membership.LineSet;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.LineSet;
 import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Inherited;
 import io.echofield.swarmkit.app.membership.keys.BaseSettingsText;
@@ -103,7 +103,8 @@ final class BaseSettings {
           accountsText == null
               ? List.of()
               : ToolAccounts.parse(Path.of("recovery file"), accountsText);
-      LineSet.add(recoveredFile(node), accounts.stream().map(one -> one.passwordHash().hex()).toList());
+      LineSet.add(
+          recoveredFile(node), accounts.stream().map(one -> one.passwordHash().hex()).toList());
       // A repeated command must not bring back an account that was removed since.
       if (!wasBase || !own.isChangedAfter(lost.writtenMillis())) {
         own.inherit(accounts);

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.membership.calls;
 
-import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -17,6 +16,7 @@ import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.BrokerCertificate;
@@ -145,7 +145,11 @@ final class BrokerTakeover {
                 node.hub().map(HubHost::unknownLogins).stream())
             .toList();
     List<String> rejected = servers.stream().flatMap(one -> one.rejected().stream()).toList();
-    List<String> admitted = Stream.concat(window(node).admitted().stream(), servers.stream().flatMap(one -> one.admitted().stream())).toList();
+    List<String> admitted =
+        Stream.concat(
+                window(node).admitted().stream(),
+                servers.stream().flatMap(one -> one.admitted().stream()))
+            .toList();
     return (rejected.isEmpty() && admitted.isEmpty())
             || !node.driver().query(BrokerTakeover::isBase).join()
         ? new UnknownMachines(List.of(), List.of())

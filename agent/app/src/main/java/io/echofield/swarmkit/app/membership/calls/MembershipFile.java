@@ -169,7 +169,8 @@ public final class MembershipFile {
     }
     AgentNode before = agent.node();
     boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
-    boolean changesSwarm = SwarmLeave.isInOtherSwarm(before, membership.swarm().credentials().swarmId());
+    boolean changesSwarm =
+        SwarmLeave.isInOtherSwarm(before, membership.swarm().credentials().swarmId());
     if (before.identity().signer().author().equals(membership.signer().author())) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
@@ -177,14 +178,18 @@ public final class MembershipFile {
           "delete the file; see: echofield swarm members");
     } else if (isMember && !leave) {
       ClosedSwarm own = before.closedSwarm().orElseThrow();
-      String target = changesSwarm ? Preconditions.otherSwarm(membership.swarm().title(), own) : "another member of it";
+      String target =
+          changesSwarm
+              ? Preconditions.otherSwarm(membership.swarm().title(), own)
+              : "another member of it";
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "%s belongs to the closed swarm \"%s\", and this file is for %s"
               .formatted(before.settings().nodeId(), own.title(), target),
           "to leave it, add --leave");
     }
-    Optional<FormerSwarm> left = isMember ? SwarmLeave.describeDeparture(before, /* mayAbandon= */ false) : Optional.empty();
+    Optional<FormerSwarm> left =
+        isMember ? SwarmLeave.describeDeparture(before, /* mayAbandon= */ false) : Optional.empty();
     if (!rename) {
       requireMatchingNode(
           before.settings().nodeId(),

@@ -90,7 +90,9 @@ public final class SwarmLeave {
     List<Member> operators = others.stream().filter(Member::hasAuthority).toList();
     if (!others.isEmpty() && operators.isEmpty() && node.authority().hasKey()) {
       if (mayAbandon) {
-        return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), false, Optional.of(names(others))));
+        return Optional.of(
+            new FormerSwarm(
+                title, Optional.empty(), Optional.empty(), false, Optional.of(names(others))));
       }
       throw new AgentException(
           Exit.DENIED,
@@ -101,12 +103,15 @@ public final class SwarmLeave {
     }
     if (others.isEmpty()) {
       boolean dissolved = !node.authority().wasRemoved();
-      return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved, Optional.empty()));
+      return Optional.of(
+          new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved, Optional.empty()));
     }
-    // The name would also match this node in its next swarm, which may have the same title and base.
+    // The name would also match this node in its next swarm, which may have the same title and
+    // base.
     String command = "echofield swarm remove " + node.identity().signer().author();
     return Optional.of(
-        new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false, Optional.empty()));
+        new FormerSwarm(
+            title, Optional.of(names(operators)), Optional.of(command), false, Optional.empty()));
   }
 
   private static List<Member> otherMembers(AgentNode node) {

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.app.membership.calls;
 
-import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
-import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
@@ -10,6 +8,7 @@ import io.echofield.swarmkit.app.links.KnownAddresses;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.app.membership.answers.MovedTasks;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -19,6 +18,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
@@ -117,7 +117,9 @@ public final class SwarmMove {
     // The base that these accounts came from may have been stolen.
     List<ToolAccount> removed = BaseSettings.recoveredAccounts(before);
     List<ToolAccount> remaining =
-        before.admissions().toolAccounts().all().stream().filter(one -> !removed.contains(one)).toList();
+        before.admissions().toolAccounts().all().stream()
+            .filter(one -> !removed.contains(one))
+            .toList();
     List<String> keptNames = wasInClosedSwarm(before) ? names(remaining) : List.of();
     Optional<Path> archive =
         agent.change(
@@ -162,7 +164,8 @@ public final class SwarmMove {
     return accounts.stream().map(ToolAccount::name).toList();
   }
 
-  private static void writeAccounts(NodeFolders newFolders, List<ToolAccount> accounts) throws AgentException {
+  private static void writeAccounts(NodeFolders newFolders, List<ToolAccount> accounts)
+      throws AgentException {
     try {
       PrivateText.write(accountsFile(newFolders), ToolAccounts.format(accounts));
     } catch (IOException e) {

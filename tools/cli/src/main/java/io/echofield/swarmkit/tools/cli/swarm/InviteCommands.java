@@ -119,7 +119,10 @@ public final class InviteCommands {
         description = "the invited node, or the invitation's ID or code")
     private String invitation;
 
-    @Option(names = "--all", description = "withdraw all open invitations, and stop admitting any machine after swarm recover")
+    @Option(
+        names = "--all",
+        description =
+            "withdraw all open invitations, and stop admitting any machine after swarm recover")
     private boolean all;
 
     @Override

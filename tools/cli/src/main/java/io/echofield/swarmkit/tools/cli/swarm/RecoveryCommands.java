@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
-import io.echofield.swarmkit.api.node.LinkList;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.app.membership.keys.EncryptedRecovery;
@@ -19,6 +18,7 @@ import io.echofield.swarmkit.tools.cli.NewFile;
 import io.echofield.swarmkit.tools.cli.PassphraseOption;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +109,8 @@ public final class RecoveryCommands {
     /** Looks for a drive's content too, because /srv and /etc have a folder of the same name. */
     private static boolean isOnTravellingDrive(Path file, List<Path> inboxes) {
       try {
-        if (inboxes.stream().anyMatch(inbox -> file.toAbsolutePath().normalize().startsWith(inbox))) {
+        if (inboxes.stream()
+            .anyMatch(inbox -> file.toAbsolutePath().normalize().startsWith(inbox))) {
           return true;
         }
         for (Path above = file.toRealPath().getParent(); above != null; above = above.getParent()) {

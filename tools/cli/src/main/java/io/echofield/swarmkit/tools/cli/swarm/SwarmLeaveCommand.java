@@ -32,7 +32,8 @@ public final class SwarmLeaveCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
       // Only a typed answer gives up a swarm: --yes in a script must not do that.
-      boolean abandons = plan.exit() == Exit.DENIED && !globals.isYes() && Prompt.isPossible(globals);
+      boolean abandons =
+          plan.exit() == Exit.DENIED && !globals.isYes() && Prompt.isPossible(globals);
       if (abandons) {
         ApiAnswer forced = agent.call(CALL, Map.of("dry_run", true, "abandon", true));
         plan = forced.isError() ? plan : forced;
@@ -44,7 +45,11 @@ public final class SwarmLeaveCommand extends Subcommand {
       if (!globals.isYes()) {
         confirm(AnswerFields.of(plan).as(SwarmLeft.class));
       }
-      ApiAnswer answer = request(CALL).withIf(abandons, "abandon", true).withProgress("leaving the swarm").send(agent);
+      ApiAnswer answer =
+          request(CALL)
+              .withIf(abandons, "abandon", true)
+              .withProgress("leaving the swarm")
+              .send(agent);
       return print(
           answer, (doc, colours, now) -> SwarmFormatter.formatLeft(doc.as(SwarmLeft.class)));
     }

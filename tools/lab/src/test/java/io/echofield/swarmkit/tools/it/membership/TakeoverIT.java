@@ -167,12 +167,22 @@ class TakeoverIT {
     int port = FreePort.find();
     start("base", "base", "");
     ask("base", "swarm.create", Map.of("title", "North Sea", "port", port));
-    String pin = agents.get("base").node().broker().orElseThrow().certificate().orElseThrow().pin().base64Url();
+    String pin =
+        agents
+            .get("base")
+            .node()
+            .broker()
+            .orElseThrow()
+            .certificate()
+            .orElseThrow()
+            .pin()
+            .base64Url();
     String link = "links: ['mqtts://localhost:" + port + "?swarm=true&pin=" + pin + "']";
     start("other", "other", link);
     ask("other", "swarm.create", Map.of("title", "North Sea", "no_broker", true));
 
-    await(TIMEOUT).until(() -> ask("base", "swarm.members", Map.of()).texts("rejected").contains("other"));
+    await(TIMEOUT)
+        .until(() -> ask("base", "swarm.members", Map.of()).texts("rejected").contains("other"));
 
     assertThat(status("base")).doesNotContain("swarm recover");
   }
