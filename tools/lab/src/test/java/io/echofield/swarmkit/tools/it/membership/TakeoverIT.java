@@ -177,9 +177,11 @@ class TakeoverIT {
             .orElseThrow()
             .pin()
             .base64Url();
-    String link = "links: ['mqtts://localhost:" + port + "?swarm=true&pin=" + pin + "']";
-    start("other", "other", link);
+    String link = "mqtts://localhost:" + port + "?swarm=true&pin=" + pin;
+    start("other", "other", "");
     ask("other", "swarm.create", Map.of("title", "North Sea", "no_broker", true));
+    agents.remove("other").close();
+    start("other", "other", "", AgentFlags.none().with(AgentFlags.Flag.LINK, link));
 
     await(TIMEOUT)
         .until(() -> ask("base", "swarm.members", Map.of()).texts("rejected").contains("other"));
@@ -238,6 +240,10 @@ class TakeoverIT {
   }
 
   private void start(String machine, String name, String more) throws Exception {
+    start(machine, name, more, AgentFlags.none());
+  }
+
+  private void start(String machine, String name, String more, AgentFlags flags) throws Exception {
     Path home = Files.createDirectories(folder.resolve(machine));
     String text = "node_id: %s\ndata_dir: %s\nsync: {interval: 1s}\n%s\n";
     Path config =
@@ -246,7 +252,7 @@ class TakeoverIT {
     Surroundings here = new Surroundings(Map.of(), folder, home, name, config);
     Settings settings =
         new SettingsLoader(here)
-            .load(AgentFlags.none().with(AgentFlags.Flag.CONFIG, config.toString()))
+            .load(flags.with(AgentFlags.Flag.CONFIG, config.toString()))
             .orElseThrow();
     agents.put(
         machine, Agent.start(settings, RunningAgents.of(here), Optional.of(ChildBroker::new)));
