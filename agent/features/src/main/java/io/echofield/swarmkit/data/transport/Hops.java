@@ -39,4 +39,17 @@ public final class Hops {
     }
     return Optional.empty();
   }
+
+  /**
+   * Returns the first hop to a target that is suspect, as all are after this node's own link broke.
+   *
+   * @param former returns the hop that led to a member before that
+   */
+  static Optional<Hop> formerHop(
+      Author target, SwarmNode node, Function<Author, Optional<Hop>> former) {
+    return node.board()
+        .view(target, node.now().wallMillis())
+        .filter(view -> view.state() == PeerState.SUSPECT)
+        .flatMap(view -> former.apply(view.via().orElse(target)));
+  }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -157,30 +157,26 @@ public final class TransferRouter {
   }
 
   public static Optional<Hop> hop(Author to, SwarmNode core, NodeDriver driver) {
-    return firstHop(to, core, member -> core.hopTo(member, name -> link(name, driver).isPresent()));
+    Predicate<LinkName> usable = name -> link(name, driver).isPresent();
+    return Hops.firstHop(
+        to, core, member -> core.hopTo(member, usable).map(hop -> byTopic(hop, member)));
   }
 
   /** Like {@link #hop}, but also tries the way that worked before a link's short break. */
   public static Optional<Hop> likelyHop(Author to, SwarmNode core, NodeDriver driver) {
+    Predicate<LinkName> usable = name -> link(name, driver).isPresent();
     return hop(to, core, driver)
         .or(
             () ->
-                firstHop(
+                Hops.formerHop(
                     to,
                     core,
-                    member -> core.formerHopTo(member, name -> link(name, driver).isPresent())));
+                    member -> core.formerHopTo(member, usable).map(hop -> byTopic(hop, member))));
   }
 
-  private static Optional<Hop> firstHop(
-      Author to, SwarmNode core, Function<Author, Optional<Hop>> direct) {
-    // A packet reaches a metered member by its own topic, not by a feed.
-    return Hops.firstHop(
-        to,
-        core,
-        member ->
-            direct
-                .apply(member)
-                .map(hop -> new Hop(hop.link(), hop.channel(), member, 0, hop.cost())));
+  /** A packet reaches a metered member by its own topic, not by a feed. */
+  private static Hop byTopic(Hop hop, Author member) {
+    return new Hop(hop.link(), hop.channel(), member, 0, hop.cost());
   }
 
   /** Returns the route to a member; empty if no broker or HTTP link leads there. */
