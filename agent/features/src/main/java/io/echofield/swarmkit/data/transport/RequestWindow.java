@@ -139,6 +139,9 @@ final class RequestWindow {
     private final List<Reservation> reservations = new ArrayList<>();
     private int missing;
 
+    /** Whether it was sent together with others after a pause, before any answer. */
+    private boolean isInBurst;
+
     private SentRequest(StreamId stream, int round, long offset, int length, long millis) {
       this.stream = stream;
       this.round = round;
@@ -181,6 +184,14 @@ final class RequestWindow {
       Limit link, StreamId stream, int round, long offset, int length, long nowMillis) {
     lastMessageMillis = outstanding.isEmpty() && !silent ? nowMillis : lastMessageMillis;
     SentRequest request = new SentRequest(stream, round, offset, length, nowMillis);
+    request.isInBurst =
+        outstanding.isEmpty()
+            || outstanding.stream()
+                .allMatch(
+                    one ->
+                        one.isInBurst
+                            && one.missing == one.length
+                            && nowMillis - one.millis < QUEUE_MILLIS);
     request.reservations.add(Reservation.take(sourceLimit, length));
     request.reservations.add(Reservation.take(silent ? new Limit() : link, length));
     outstanding.add(request);
@@ -225,7 +236,9 @@ final class RequestWindow {
         // The smallest window has not reduced the delay, so bandwidth is not its cause.
         baseMillis = Math.max(baseMillis, Math.min(millis, PACED_MILLIS_MAX));
       }
-      double ratio = (double) (baseMillis + QUEUE_MILLIS) / millis;
+      // A whole window queues for one round trip, although it is no more than the line holds.
+      boolean isOwnQueue = request.isInBurst && millis <= 2 * baseMillis + QUEUE_MILLIS;
+      double ratio = Math.max(isOwnQueue ? 1 : 0, (double) (baseMillis + QUEUE_MILLIS) / millis);
       request.reservations.forEach(
           reservation -> reservation.onAnswered(ratio, millis - baseMillis));
     }
