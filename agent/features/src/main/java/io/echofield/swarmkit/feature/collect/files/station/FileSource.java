@@ -63,6 +63,13 @@ public final class FileSource implements Source, AutoCloseable {
 
   private Optional<SourceFault> folderFault = Optional.empty();
   private int pieceBytes = PIECE_BYTES_FIRST;
+
+  /**
+   * The limit for a single file, which arrives no earlier in small pieces. 0 if that is not known.
+   */
+  private int fileBytes;
+
+  private boolean hasDiscarded;
   private boolean wasBlocked;
 
   /**
@@ -146,6 +153,11 @@ public final class FileSource implements Source, AutoCloseable {
       adaptPieceSize(answered.get(), receipt.getDiscard());
       exchange.restart();
     }
+    hasDiscarded |= receipt.getDiscard();
+    fileBytes =
+        hasDiscarded
+            ? 0
+            : (int) Math.min(PieceFormat.CONTENT_BYTES_MAX, receipt.getRoomBytes() / 2);
     // Use half of the receiver's free space, to allow for the header and partly filled blocks.
     pieceBytes = (int) Math.max(PIECE_BYTES_MIN, Math.min(pieceBytes, receipt.getRoomBytes() / 2));
   }
@@ -192,7 +204,9 @@ public final class FileSource implements Source, AutoCloseable {
     wasBlocked = chain.isBlocked();
     if (exchange.mayOffer() && exchange.offered().isEmpty()) {
       if (chain.next().isEmpty()) {
-        chain.plan(exchange.base().orElseThrow().route().slow() ? PIECE_BYTES_MIN : pieceBytes);
+        BaseContact base = exchange.base().orElseThrow();
+        int bytes = base.route().slow() ? PIECE_BYTES_MIN : pieceBytes;
+        chain.plan(bytes, base.near() ? Math.max(bytes, fileBytes) : bytes);
       }
       chain
           .next()

@@ -175,10 +175,12 @@ final class PieceChain implements ReportRuns {
     this.reusesContent = reusesContent;
   }
 
-  /** Plans a piece, unless one is outstanding or no file is ready. */
-  void plan(int bytesMax) throws IOException {
+  /**
+   * Plans a piece, unless one is outstanding or no file is ready. See {@link PiecePlanner#plan}.
+   */
+  void plan(int bytesMax, int fileBytesMax) throws IOException {
     while (outstanding.isEmpty() && hasDataToPlan()) {
-      setOutstanding(planner.plan(changed().build(), bytesMax));
+      setOutstanding(planner.plan(changed().build(), bytesMax, fileBytesMax));
       if (outstanding.isPresent()) {
         // After a power cut, the receipt must not meet older records than the piece was planned
         // from.
@@ -212,7 +214,7 @@ final class PieceChain implements ReportRuns {
   Optional<PlannedPiece> fixedPiece(Author receiver, long number, int bytesMax) throws IOException {
     if (number == checkpoint.get().getPosition().getNumber() + 1
         && fixed.count() < FixedPieces.COUNT_MAX) {
-      plan(bytesMax);
+      plan(bytesMax, bytesMax);
       if (outstanding.isPresent()) {
         fix(receiver);
       }

@@ -58,9 +58,10 @@ final class PiecePlanner {
   }
 
   /**
-   * Returns the piece that follows a checkpoint, with at most {@code bytesMax} bytes of content.
+   * Returns the piece that follows a checkpoint, with at most {@code bytesMax} bytes of content, or
+   * {@code fileBytesMax} of a single file.
    */
-  Optional<PlannedPiece> plan(SourceCheckpoint checkpoint, int bytesMax) {
+  Optional<PlannedPiece> plan(SourceCheckpoint checkpoint, int bytesMax, int fileBytesMax) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
     PieceHeader.Builder header =
@@ -71,9 +72,9 @@ final class PiecePlanner {
     FileSegment unfinished = checkpoint.getUnfinished();
     if (!checkpoint.hasUnfinished()) {
       tracker.ready().retryDeferred();
-      addReadyFiles(header, piece, bytesMax, checkpoint.getReusesContent());
+      addReadyFiles(header, piece, bytesMax, fileBytesMax, checkpoint.getReusesContent());
     } else if (mayContinue(unfinished)) {
-      header.addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), bytesMax));
+      header.addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), fileBytesMax));
       piece.addFingerprints(checkpoint.getUnfinishedFingerprint());
       piece.addBodyChecks(checkpoint.getUnfinishedBodyCheck());
     } else {
@@ -105,7 +106,11 @@ final class PiecePlanner {
   }
 
   private void addReadyFiles(
-      PieceHeader.Builder header, PlannedPiece.Builder piece, int bytesMax, boolean reusesContent) {
+      PieceHeader.Builder header,
+      PlannedPiece.Builder piece,
+      int bytesMax,
+      int fileBytesMax,
+      boolean reusesContent) {
     Set<String> paths = new HashSet<>();
     long room = bytesMax;
     int headerBytes = 0;
@@ -131,7 +136,7 @@ final class PiecePlanner {
               : takeDeferred(file).or(() -> read(file, reusesContent));
       if (version.isPresent()) {
         FileSegment whole = version.get().segment();
-        FileSegment segment = range(whole.toBuilder(), whole.getBase(), bytesMax);
+        FileSegment segment = range(whole.toBuilder(), whole.getBase(), fileBytesMax);
         paths.add(file.path());
         hasRewritten = file.delivered().exists();
         header.addSegments(segment);
