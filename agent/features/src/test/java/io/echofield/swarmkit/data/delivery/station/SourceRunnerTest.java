@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,9 +67,9 @@ class SourceRunnerTest {
         new SourceRunner(
             source, RealFileTree.creating(folder), Optional::empty, worker -> new SlowDisk());
     runner.worker().schedule(0);
-    assertThat(isReading.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.awaitLatch(isReading, Duration.ofSeconds(30))).isTrue();
     runner.worker().close();
-    assertThat(isClosed.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.awaitLatch(isClosed, Duration.ofSeconds(30))).isTrue();
     assertThat(runner.status().getSummary().getFaultsList()).isEmpty();
   }
 }
