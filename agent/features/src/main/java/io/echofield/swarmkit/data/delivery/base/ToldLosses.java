@@ -82,14 +82,14 @@ public final class ToldLosses {
   }
 
   /**
-   * Adds the files by which the receiver's own count exceeds that of the source. If both have
-   * counted and they differ, neither is certain.
+   * Adds the files by which the receiver's own count exceeds that of the source for their period.
+   * If both have counted and they differ, neither is certain.
    */
   private static void addUnreturned(List<CountedLoss> losses, FileLoss unreturned) {
     long counted =
         losses.stream()
             .map(CountedLoss::getLoss)
-            .filter(loss -> !isDeleted(loss))
+            .filter(loss -> !isDeleted(loss) && FileLosses.sharePeriod(loss, unreturned))
             .mapToLong(FileLoss::getFiles)
             .sum();
     if (unreturned.getFiles() > counted) {
