@@ -136,6 +136,7 @@ public final class PieceFormat {
     return PieceOffer.newBuilder()
         .setNeededBytes(neededBytes(first))
         .setContinues(first.getOffset() > first.getBase())
+        .setOvertakes(piece.getHeader().getOvertakes())
         .setId(positionOf(piece).getPiece())
         .setSize(piece.getSize())
         .setAfter(piece.getHeader().getAfter())

@@ -190,9 +190,9 @@ final class PieceStore {
         .toList();
   }
 
-  /** Frees the room of a file that the next piece does not continue. */
+  /** Frees the room of a file that no further piece continues. */
   void dropUnfinishedFile(SourceKey key, PieceOffer next) throws IOException {
-    if (!next.getContinues()) {
+    if (!next.getContinues() && !next.getOvertakes()) {
       tree.delete(inbox(key).partialPath());
     }
   }
@@ -277,10 +277,10 @@ final class PieceStore {
             .toList();
     PieceRecord record = PieceLog.recordOf(offer, header, stored);
     advance(key, offer, record, stored, failures);
-    if (wasSalvaged) {
-      tree.delete(inbox(key).partialPath());
-    } else {
+    if (!wasSalvaged) {
       registry.recordArrival(key, record.getFiles(), record.getBytes());
+    } else if (!offer.getOvertakes()) {
+      tree.delete(inbox(key).partialPath());
     }
     recordFound(key, stored);
     return new Outcome(
@@ -375,7 +375,7 @@ final class PieceStore {
       throws IOException {
     SourceInbox inbox = inbox(key);
     dropUnfinishedFile(key, next);
-    if (tree.stat(inbox.partialPath()).isPresent()) {
+    if (!next.getOvertakes() && tree.stat(inbox.partialPath()).isPresent()) {
       tree.rename(inbox.partialPath(), inbox.path(INTERRUPTED_FILE));
     }
     makeRoom(key, PieceOffer.newBuilder().setSize(PieceFormat.BLOCK_BYTES).build());

@@ -58,7 +58,9 @@ final class PieceUnpacker {
     if (header.getSegmentsCount() == 1 && PieceFormat.isSplit(header.getSegments(0))) {
       segments.forEach(part -> join(part, store, offer), onNoRoom);
     } else {
-      tree.delete(inbox.partialPath());
+      if (!header.getOvertakes()) {
+        tree.delete(inbox.partialPath());
+      }
       segments.forEach(store::verify, onNoRoom);
       if (offer.getFixed() || segments.failed().isEmpty()) {
         segments.forEach(version -> recordIf(store.store(version), version), onNoRoom);

@@ -28,6 +28,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -182,8 +183,13 @@ final class FileTracker implements FileDeleter.Changes {
     if (known.queue().hasUndeliveredData()) {
       index.queue(path, file, known.stage());
       files.large().onReady(path, file);
-      if (known.stage() != Stage.SETTLING && !file.is(Mark.GROWN)) {
-        // It does not settle again, and its old record would not recognise it under a new name.
+      boolean keepsGrowing =
+          file.is(Mark.GROWN)
+              && known.is(Mark.GROWN)
+              && files.offered().hashOnOffer(key, known).isEmpty();
+      if (known.stage() != Stage.SETTLING && !keepsGrowing) {
+        // It does not settle again. Its old record would not recognise it under a new name, and
+        // might pass for a version that has arrived.
         rewriteSyncMillis = Math.min(rewriteSyncMillis, clock.getAsLong() + source.settleMillis());
       }
       if (known.stage() == Stage.READY && known.is(Mark.LASTING) && !file.is(Mark.LASTING)) {
@@ -346,6 +352,18 @@ final class FileTracker implements FileDeleter.Changes {
       }
     }
     return Optional.empty();
+  }
+
+  /** Like {@link #peekReady} for the small files that pass a test. The others go after them. */
+  Optional<Candidate> peekSmall(Predicate<Candidate> fits) {
+    Optional<Candidate> next = peekReady();
+    while (next.isPresent()
+        && !fits.test(next.get())
+        && ready.postpone(next.get().path(), ReadyQueue.Rank.SPLIT)) {
+      ready.remove();
+      next = peekReady();
+    }
+    return next.filter(file -> ready.isAtSmall());
   }
 
   /**

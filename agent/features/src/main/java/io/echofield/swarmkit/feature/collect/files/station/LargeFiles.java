@@ -74,16 +74,20 @@ final class LargeFiles {
     }
   }
 
+  boolean isLarge(long bytes) {
+    return bytes >= bytesMin;
+  }
+
   /** Takes note of a file that has become ready, or has changed since. */
   void onReady(String path, TrackedFile file) {
-    if (file.seen().size() >= bytesMin && unread.size() < COUNT_MAX) {
+    if (isLarge(file.seen().size()) && unread.size() < COUNT_MAX) {
       unread.add(path);
       nextMillis = 0;
     }
   }
 
   ReadyQueue.Rank rank(String path, TrackedFile file) {
-    if (file.seen().size() < bytesMin) {
+    if (!isLarge(file.seen().size())) {
       return ReadyQueue.Rank.SMALL;
     }
     return isHashed(path, key(file, file.delivered()))

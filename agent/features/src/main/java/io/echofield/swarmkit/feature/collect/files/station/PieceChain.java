@@ -237,9 +237,21 @@ final class PieceChain implements ReportRuns {
    */
   void complete(SourceCheckpoint.Builder next, Author receiver) throws IOException {
     PlannedPiece piece = outstanding.orElseThrow();
-    next.setPosition(PieceFormat.positionOf(piece))
-        .setReceiver(ProtoBytes.proto(receiver.bytes()))
-        .clearUnfinished();
+    next.setPosition(PieceFormat.positionOf(piece)).setReceiver(ProtoBytes.proto(receiver.bytes()));
+    if (!piece.getHeader().getOvertakes()) {
+      recordUnfinished(piece, next);
+    }
+    checkpoint.save(next);
+    if (isOfferingTooLarge()) {
+      tooLarge = "";
+    }
+    index.setConfirmedPiece(confirmed().getNumber());
+    setOutstanding(Optional.empty());
+    recordDelivery(piece);
+  }
+
+  private static void recordUnfinished(PlannedPiece piece, SourceCheckpoint.Builder next) {
+    next.clearUnfinished();
     FileSegment first = piece.getHeader().getSegments(0);
     if (first.getOffset() == first.getBase()) {
       next.setUnfinishedSince(next.getPosition().getNumber());
@@ -249,13 +261,6 @@ final class PieceChain implements ReportRuns {
           .setUnfinishedFingerprint(piece.getFingerprints(0))
           .setUnfinishedBodyCheck(PiecePlanner.bodyCheck(piece, 0));
     }
-    checkpoint.save(next);
-    if (isOfferingTooLarge()) {
-      tooLarge = "";
-    }
-    index.setConfirmedPiece(confirmed().getNumber());
-    setOutstanding(Optional.empty());
-    recordDelivery(piece);
   }
 
   private void recordDelivery(PlannedPiece piece) {
@@ -305,7 +310,7 @@ final class PieceChain implements ReportRuns {
     tooLargeHold = receipt.getHold();
     if (isBlocked()) {
       setOutstanding(Optional.empty());
-      checkpoint.save(changed().clearUnfinished());
+      checkpoint.save(piece.getHeader().getOvertakes() ? changed() : changed().clearUnfinished());
       planner.defer(piece, receipt.getRoomBytes());
     }
   }

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Packs the files that are ready into pieces. Not thread-safe. */
@@ -62,25 +64,52 @@ final class PiecePlanner {
    * {@code fileBytesMax} of a single file.
    */
   Optional<PlannedPiece> plan(SourceCheckpoint checkpoint, int bytesMax, int fileBytesMax) {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
-    PieceHeader.Builder header =
-        PieceHeader.newBuilder()
-            .setNonce(ByteString.copyFrom(nonce))
-            .setAfter(checkpoint.getPosition());
-    PlannedPiece.Builder piece = PlannedPiece.newBuilder();
+    PlannedPiece.Builder piece = begin(checkpoint);
     FileSegment unfinished = checkpoint.getUnfinished();
     if (!checkpoint.hasUnfinished()) {
       tracker.ready().retryDeferred();
-      addReadyFiles(header, piece, bytesMax, fileBytesMax, checkpoint.getReusesContent());
+      addFiles(tracker::peekReady, piece, bytesMax, fileBytesMax, checkpoint.getReusesContent());
     } else if (mayContinue(unfinished)) {
-      header.addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), fileBytesMax));
+      piece
+          .getHeaderBuilder()
+          .addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), fileBytesMax));
       piece.addFingerprints(checkpoint.getUnfinishedFingerprint());
       piece.addBodyChecks(checkpoint.getUnfinishedBodyCheck());
+      return overtake(checkpoint, bytesMax, fileBytesMax).or(() -> hash(piece));
     } else {
       tracker.markChanged(unfinished.getPath());
     }
-    return header.getSegmentsCount() == 0 ? Optional.empty() : hash(piece.setHeader(header));
+    return hash(piece);
+  }
+
+  private PlannedPiece.Builder begin(SourceCheckpoint checkpoint) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    random.nextBytes(nonce);
+    return PlannedPiece.newBuilder()
+        .setHeader(
+            PieceHeader.newBuilder()
+                .setNonce(ByteString.copyFrom(nonce))
+                .setAfter(checkpoint.getPosition()));
+  }
+
+  /**
+   * Returns a piece with the small files that have become ready while a large one is under way,
+   * which may take many visits. The receiver joins one file at a time, so they must fit into the
+   * piece.
+   */
+  private Optional<PlannedPiece> overtake(
+      SourceCheckpoint checkpoint, int bytesMax, int fileBytesMax) {
+    FileSegment unfinished = checkpoint.getUnfinished();
+    if (!checkpoint.getReusesContent() || !large.isLarge(unfinished.getSize())) {
+      return Optional.empty();
+    }
+    PlannedPiece.Builder piece = begin(checkpoint);
+    piece.getHeaderBuilder().setOvertakes(true);
+    Predicate<Candidate> fits =
+        file -> file.stat().size() <= fileBytesMax && !file.path().equals(unfinished.getPath());
+    addFiles(
+        () -> tracker.peekSmall(fits), piece, bytesMax, fileBytesMax, /* reusesContent= */ true);
+    return hash(piece);
   }
 
   /**
@@ -105,18 +134,19 @@ final class PiecePlanner {
     return Math.abs(oneNanos - otherNanos) < TIME_TOLERANCE_NANOS;
   }
 
-  private void addReadyFiles(
-      PieceHeader.Builder header,
+  private void addFiles(
+      Supplier<Optional<Candidate>> files,
       PlannedPiece.Builder piece,
       int bytesMax,
       int fileBytesMax,
       boolean reusesContent) {
+    PieceHeader.Builder header = piece.getHeaderBuilder();
     Set<String> paths = new HashSet<>();
     long room = bytesMax;
     int headerBytes = 0;
     boolean hasRewritten = false;
     while (room > 0 && paths.size() < PieceFormat.SEGMENTS_MAX && headerBytes < HEADER_BYTES_FULL) {
-      Optional<Candidate> next = tracker.peekReady();
+      Optional<Candidate> next = files.get();
       if (next.isEmpty()) {
         return;
       }
@@ -245,9 +275,13 @@ final class PiecePlanner {
   }
 
   /**
-   * Adds the hashes to a piece. If one of its files has disappeared, all its files are requeued.
+   * Adds the hashes to a piece, unless it is empty. If one of its files has disappeared, all its
+   * files are requeued.
    */
   private Optional<PlannedPiece> hash(PlannedPiece.Builder piece) {
+    if (piece.getHeader().getSegmentsCount() == 0) {
+      return Optional.empty();
+    }
     PieceContent content = new PieceContent(folder, piece.getHeader());
     try {
       Bytes hashes = Manifest.of(content.size(), content).hashes();

@@ -14,6 +14,8 @@ final class ReadyQueue {
   /** A file's rank is looked up when its turn comes, because it may grow while it waits. */
   enum Rank {
     SMALL,
+    /** A small file that could not overtake a large one, because it needs several pieces. */
+    SPLIT,
     HASHED,
     UNREAD
   }
@@ -62,6 +64,11 @@ final class ReadyQueue {
       ready.get(rank).add(new PathQueue.Item(path, 0));
     }
     return isLater;
+  }
+
+  /** Whether {@link #peek} has returned a file of the first rank. */
+  boolean isAtSmall() {
+    return present == Rank.SMALL;
   }
 
   /** Removes the file that {@link #peek} has returned. */

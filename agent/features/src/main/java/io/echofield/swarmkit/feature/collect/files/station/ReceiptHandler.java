@@ -87,7 +87,8 @@ final class ReceiptHandler {
           && receipt.getFailuresUntil() == 0
           && PieceFailures.of(receipt, position.getNumber()).isEmpty()) {
         chain.complete(chain.changed().setSerial(random.nextLong()), receiver);
-        hasArrival |= !chain.saved().hasUnfinished();
+        hasArrival |=
+            PieceFormat.completesFile(chain.saved().getPiece().getHeader().getSegments(0));
       } else {
         // The station was restored to a moment before it fixed this piece.
         chain.fix(receiver);
@@ -218,11 +219,12 @@ final class ReceiptHandler {
     BitSet rejected = BitSet.valueOf(receipt.getRejected().toByteArray());
     BitSet refused = BitSet.valueOf(receipt.getRefused().toByteArray());
     chain.withdraw();
+    boolean overtakes = piece.getHeader().getOvertakes();
     chain.save(
-        rejected.isEmpty() && refused.isEmpty()
+        overtakes || (rejected.isEmpty() && refused.isEmpty())
             ? chain.changed()
             : chain.changed().clearUnfinished());
-    if (chain.saved().hasUnfinished()) {
+    if (chain.saved().hasUnfinished() && !overtakes) {
       return;
     }
     for (int i = 0; i < piece.getFingerprintsCount(); i++) {

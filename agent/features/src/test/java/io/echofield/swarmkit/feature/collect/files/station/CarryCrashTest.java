@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CarryCrashTest {
   private static final int STEPS = 50;
   private static final int FINAL_ROUNDS_MAX = 8;
+  private static final int LARGE_BYTES = 600_000;
   private static final LossBounds BOUNDS = new LossBounds();
 
   @TempDir Path folder;
@@ -58,8 +59,14 @@ class CarryCrashTest {
   /** Gets most of the visits and failures, so that they meet. */
   private CarryStation busyStation;
 
+  private boolean hasLargeFiles;
+
   static LongStream seeds() {
     return Sizes.seeds("carry.seeds", 8, 1_000);
+  }
+
+  static LongStream seedsWithLargeFiles() {
+    return Sizes.seeds("carry.seeds", 3, 300);
   }
 
   @AfterAll
@@ -73,6 +80,9 @@ class CarryCrashTest {
     sim =
         new CarrySimulation(
             folder, seed, seed % 5 < 2 ? Deletion.WHEN_FULL : Deletion.after(600_000));
+    if (hasLargeFiles) {
+      makeFilesLarge();
+    }
     sim.keepsRegistry = SourceAudit.keepsRegistry(seed);
     audit = new CarryAudit(sim);
     random = sim.random;
@@ -211,9 +221,22 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_601_310);
   }
 
+  private void makeFilesLarge() throws IOException {
+    for (CarryStation station : sim.stations) {
+      station.largeBytes = LARGE_BYTES;
+      station.stop(false);
+      station.start();
+    }
+    for (SimulatedCarrier carrier : sim.carriers) {
+      carrier.setLimit(LARGE_BYTES);
+    }
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
-    return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
+    return hasLargeFiles && random.nextInt(10) == 0
+        ? 2 * LARGE_BYTES
+        : random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
   }
 
   @Test
@@ -431,5 +454,12 @@ class CarryCrashTest {
       }
     }
     return all;
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seedsWithLargeFiles")
+  void alsoIfSmallFilesOvertakeLargeOnes(long seed) throws IOException {
+    hasLargeFiles = true;
+    allDataArrivesOnceAndAllCarriersEndEmpty(seed);
   }
 }

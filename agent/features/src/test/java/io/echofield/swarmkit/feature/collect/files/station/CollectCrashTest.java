@@ -104,9 +104,19 @@ class CollectCrashTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seedsWithLargeFiles")
-  void alsoIfMostFilesAreHashedAhead(long seed) {
-    largeBytes = 2_000;
+  void alsoIfSmallFilesOvertakeLargeOnes(long seed) {
+    largeBytes = 20_000;
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(seed);
+  }
+
+  @Test
+  void anOldLossHidesNoneThatOnlyTheBaseKnows() {
+    alsoIfSmallFilesOvertakeLargeOnes(291);
+  }
+
+  @Test
+  void aPowerCutHidesNoLossOfAFileThatWasEmptyWhenItBecameReady() {
+    alsoIfSmallFilesOvertakeLargeOnes(3_300_202);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,14 +63,20 @@ class LargeFilesTest {
     return station.folder.readBytes - before;
   }
 
+  private List<String> pathsIn(long number) throws IOException {
+    Shipment.Packed piece = pack(number).orElseThrow();
+    return PieceFormat.readHeader(piece.content(), piece.manifest().size())
+        .orElseThrow()
+        .getSegmentsList()
+        .stream()
+        .map(segment -> segment.getPath())
+        .toList();
+  }
+
   private List<String> packedPaths() throws IOException {
     List<String> paths = new ArrayList<>();
     for (int number = 0; pack(number).isPresent(); number++) {
-      Shipment.Packed piece = pack(number).orElseThrow();
-      PieceFormat.readHeader(piece.content(), piece.manifest().size())
-          .orElseThrow()
-          .getSegmentsList()
-          .forEach(segment -> paths.add(segment.getPath()));
+      paths.addAll(pathsIn(number));
     }
     return paths.stream().distinct().toList();
   }
@@ -124,6 +131,37 @@ class LargeFilesTest {
     waitSeconds(120);
     append("log", 10);
     assertThat(packedPaths()).containsExactly("picture", "film", "log");
+  }
+
+  @Test
+  void newSmallFilesOvertakeALargeOneWhichThenContinues() throws IOException {
+    SimulatedCarrier drive = sim.carriers.get(2);
+    write("first", 10);
+    waitSeconds(60);
+    sim.drive(drive, station, sim.base, station);
+    write("film", 3 * LARGE_BYTES);
+    waitSeconds(60);
+    assertThat(pack(1)).isPresent();
+    write("needs two pieces", PIECE_BYTES + 1);
+    write("picture", 1_000);
+    waitSeconds(60);
+    restart();
+    waitSeconds(60);
+
+    assertThat(pathsIn(2)).containsExactly("picture");
+    assertThat(pathsIn(3)).containsExactly("film");
+    assertArrives("film");
+    assertThat(sim.base.receivedSources().get(0).getArrivedFiles()).isEqualTo(4);
+  }
+
+  @Test
+  void nothingOvertakesUntilTheBaseIsKnownToKeepTheLargeFile() throws IOException {
+    write("film", 3 * LARGE_BYTES);
+    waitSeconds(60);
+    assertThat(pack(0)).isPresent();
+    write("picture", 1_000);
+    waitSeconds(60);
+    assertThat(pathsIn(1)).containsExactly("film");
   }
 
   @Test
