@@ -11,7 +11,6 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -67,30 +66,6 @@ class Machine:
         self.run("ip", "address", "add", address, "peer", peer, "dev", name).check_returncode()
         self.run("ip", "link", "set", name, "mtu", str(MTU), "up").check_returncode()
         return device
-
-
-class Cable:
-    """An Ethernet cable between two machines, each with an address in a network of 256. It is unplugged at first."""
-
-    def __init__(self, name: str, ends: dict[Machine, str], megabits: int) -> None:
-        self.name = name
-        self.machines = list(ends)
-        one, other = self.machines
-        one.run(*f"ip link add {name} type veth peer name {name} netns {other.pid}".split()).check_returncode()
-        for machine, address in ends.items():
-            machine.run(*f"ip address add {address}/24 broadcast + dev {name}".split()).check_returncode()
-            shaping = f"tc qdisc add dev {name} root tbf rate {megabits}mbit burst 128kb latency 50ms"
-            machine.run(*shaping.split()).check_returncode()
-
-    @contextlib.contextmanager
-    def plugged_in(self) -> Iterator[None]:
-        self._set("up")
-        yield
-        self._set("down")
-
-    def _set(self, state: str) -> None:
-        for machine in self.machines:
-            machine.run("ip", "link", "set", self.name, state).check_returncode()
 
 
 class Direction:

@@ -4,13 +4,16 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -72,6 +75,8 @@ public final class TcpProxy implements AutoCloseable {
   /** Rate limit for each direction of each connection; 0 for no limit. */
   private volatile long bytesPerSecond;
 
+  private volatile long delayMillis;
+
   private TcpProxy(InetSocketAddress target, Faults faults, ServerSocket listener) {
     this.faults = faults;
     this.target = target;
@@ -113,6 +118,11 @@ public final class TcpProxy implements AutoCloseable {
    */
   public void limitRate(long perSecond) {
     bytesPerSecond = perSecond;
+  }
+
+  /** Delays each direction without lowering its throughput. The delay must never fall. */
+  public void setDelay(long millis) {
+    delayMillis = millis;
   }
 
   /** Closes the listener and both ends of all connections, and returns when they are closed. */
@@ -218,16 +228,17 @@ public final class TcpProxy implements AutoCloseable {
 
   private void pump(Socket from, Socket to, Filter filter, AtomicLong bytes) {
     byte[] buffer = new byte[BUFFER_BYTES];
+    ScheduledExecutorService line = Daemons.timer("cable-delay");
     try {
       InputStream in = from.getInputStream();
-      OutputStream out = to.getOutputStream();
       long freeNanos = System.nanoTime();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         freeNanos = throttle(count, freeNanos);
         if (!blackholing && filter.forwards(buffer, count)) {
           // Count before forwarding, so that the counter is up to date when the bytes arrive.
           bytes.addAndGet(count);
-          out.write(buffer, 0, count);
+          byte[] data = Arrays.copyOf(buffer, count);
+          afterDelay(line, () -> write(data, from, to));
         }
       }
     } catch (IOException e) {
@@ -236,8 +247,25 @@ public final class TcpProxy implements AutoCloseable {
     } finally {
       Sockets.close(from);
       if (!blackholing && filter.forwards(buffer, 0)) {
-        Sockets.close(to);
+        afterDelay(line, () -> Sockets.close(to));
       }
+      line.shutdown();
+    }
+  }
+
+  private void afterDelay(ScheduledExecutorService line, Runnable work) {
+    if (delayMillis == 0) {
+      work.run();
+    } else {
+      Future<?> unused = line.schedule(work, delayMillis, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private static void write(byte[] data, Socket from, Socket to) {
+    try {
+      to.getOutputStream().write(data);
+    } catch (IOException e) {
+      Sockets.close(from);
     }
   }
 

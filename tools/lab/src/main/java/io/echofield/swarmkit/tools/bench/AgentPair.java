@@ -7,6 +7,8 @@ import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;
 import io.echofield.swarmkit.tools.field.Wait;
+import io.echofield.swarmkit.tools.measure.Measurement;
+import io.echofield.swarmkit.tools.measure.Metric;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,6 +83,20 @@ final class AgentPair implements AutoCloseable {
     van.kill();
     kill(false);
     startVan();
+  }
+
+  /** See {@link Collector#memory}. */
+  List<Measurement> memory(String when) throws IOException {
+    long broker = base.brokerResidentBytes();
+    return List.of(
+        memory("station, " + when, van.residentBytes()),
+        memory("base, " + when, base.residentBytes() - broker),
+        memory("broker, " + when, broker));
+  }
+
+  static Measurement memory(String owner, long bytes) {
+    return new Measurement(
+        new Metric("RAM of the " + owner, "MB", Metric.Better.LOWER), bytes / 1_024_000.0);
   }
 
   boolean isDone(String id) throws IOException {

@@ -45,13 +45,13 @@ final class ClusterAgents implements AutoCloseable {
    * had a CPU. With many more agents in a process, their health checks and connections time out in
    * that queue.
    */
-  private static final int AGENTS_PER_PROCESS = 50;
+  static final int AGENTS_PER_PROCESS = 50;
 
   /**
    * JVM flags of the agents. The load is fixed, because the shared machine's load says nothing
    * about any one agent.
    */
-  private static final List<String> JVM_FLAGS =
+  static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseTransparentHugePages",
           "-Xms1g",

@@ -16,16 +16,30 @@ import java.util.concurrent.TimeUnit;
 final class CollectRun {
   static final Metric BYTES = new Metric("bytes on the line", "x the files", LOWER);
 
-  private static final Metric ARRIVED = new Metric("until all have arrived", "s", LOWER);
+  static final Metric ARRIVED = new Metric("until all have arrived", "s", LOWER);
   private static final Metric DELETED = new Metric("until all are deleted", "s", LOWER);
-  private static final Metric STATION_CPU = new Metric("CPU time of the station", "s", LOWER);
-  private static final Metric BASE_CPU = new Metric("CPU time of the base", "s", LOWER);
+  static final Metric STATION_CPU = new Metric("CPU time of the station", "s", LOWER);
+  static final Metric BASE_CPU = new Metric("CPU time of the base", "s", LOWER);
   private static final Metric CUTS = new Metric("cuts", "times", LOWER);
   private static final long POLL_MILLIS = 100;
   private static final long CUT_MILLIS = 1_000;
 
-  /** The files to send, and the line that carries them. */
-  record Workload(String name, FileBatch files, long bytesPerSecond, boolean isCut) {}
+  /**
+   * The files to send, and the line that carries them.
+   *
+   * @param idleSeconds the pause after which RAM is measured; 0 if it is not
+   */
+  record Workload(
+      String name,
+      FileBatch files,
+      long bytesPerSecond,
+      boolean isCut,
+      long roundTripMillis,
+      int idleSeconds) {
+    Workload(String name, FileBatch files, long bytesPerSecond, boolean isCut) {
+      this(name, files, bytesPerSecond, isCut, 0, 0);
+    }
+  }
 
   private final Workload workload;
   private final Collector collector;
@@ -43,8 +57,15 @@ final class CollectRun {
     workload.files().write(home);
     try (Collector collector = program.start(home, source)) {
       collector.proxy().limitRate(workload.bytesPerSecond());
+      collector.proxy().setDelay(workload.roundTripMillis() / 2);
+      List<Measurement> before = collector.memory("before");
       List<Measurement> all = new CollectRun(workload, collector).collect(home, source);
       workload.files().verify(collector.target());
+      if (workload.idleSeconds() > 0 && !before.isEmpty()) {
+        TimeUnit.SECONDS.sleep(workload.idleSeconds());
+        all.addAll(before);
+        all.addAll(collector.memory("after"));
+      }
       return all;
     }
   }

@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.machine.network.TcpProxy;
+import io.echofield.swarmkit.tools.measure.Measurement;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The two ends of a program that sends a station's folder to a base through a proxy. */
 interface Collector extends AutoCloseable {
@@ -34,14 +36,19 @@ interface Collector extends AutoCloseable {
   default void send() throws IOException, InterruptedException {}
 
   /** Waits for messages that follow the last file. */
-  default void finish() throws InterruptedException {}
+  default void finish() throws IOException, InterruptedException {}
+
+  /** Returns the RAM of EchoField's processes; {@code when} ends the names of the metrics. */
+  default List<Measurement> memory(String when) throws IOException {
+    return List.of();
+  }
 
   /**
    * Returns the CPU time so far. Call it often, so that it includes short-lived processes.
    *
    * @throws IOException if an end has failed
    */
-  CpuTime sampleCpu() throws IOException;
+  CpuTime sampleCpu() throws IOException, InterruptedException;
 
   @Override
   void close();

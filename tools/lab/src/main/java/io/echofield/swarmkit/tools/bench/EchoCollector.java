@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;
+import io.echofield.swarmkit.tools.measure.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,11 @@ final class EchoCollector implements Collector {
   public CpuTime sampleCpu() throws IOException {
     return new CpuTime(
         pair.van().cpuNanos(), pair.base().cpuNanos() + pair.base().brokerCpuNanos());
+  }
+
+  @Override
+  public List<Measurement> memory(String when) throws IOException {
+    return pair.memory(when);
   }
 
   @Override

@@ -13,8 +13,22 @@ import java.util.function.Predicate;
  *
  * @param name the folder's name
  */
-record FileBatch(String name, int count, long fileBytes) {
+record FileBatch(String name, int count, long fileBytes, String suffix) {
   private static final int FILES_PER_FOLDER = 1_000;
+
+  FileBatch(String name, int count, long fileBytes) {
+    this(name, count, fileBytes, ".JPG");
+  }
+
+  /** Returns files with about this many bytes in all, each of at most {@code fileBytesMax}. */
+  static FileBatch ofTotal(long bytes, long fileBytesMax, String suffix) {
+    int count = (int) ((bytes + fileBytesMax - 1) / fileBytesMax);
+    return new FileBatch("data", count, bytes / count, suffix);
+  }
+
+  boolean isText() {
+    return suffix.equals(RandomFile.CSV);
+  }
 
   long bytes() {
     return count * fileBytes;
@@ -60,8 +74,8 @@ record FileBatch(String name, int count, long fileBytes) {
     };
   }
 
-  private Path file(Path parent, int index) {
+  Path file(Path parent, int index) {
     return parent.resolve(
-        Texts.format("%s/%03d/IMG_%06d.JPG", name, index / FILES_PER_FOLDER, index));
+        Texts.format("%s/%03d/IMG_%06d%s", name, index / FILES_PER_FOLDER, index, suffix));
   }
 }

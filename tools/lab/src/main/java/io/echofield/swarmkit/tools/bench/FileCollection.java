@@ -72,7 +72,7 @@ final class FileCollection implements Benchmark {
     Map<String, String> missing = new TreeMap<>();
     programs.put(Trial.OURS, (home, source) -> new EchoCollector(swarm, home, source, true));
     if (Rsync.isInstalled()) {
-      programs.put(Rsync.PROGRAM, RsyncCollector::new);
+      programs.put(Rsync.PROGRAM, (home, source) -> new RsyncCollector(home, source, false));
       versions.put(Rsync.PROGRAM, Rsync.version());
     } else {
       missing.putAll(Rsync.MISSING);

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /** Collects with {@code rsync --remove-source-files} and a daemon on the base. Not thread-safe. */
 final class RsyncCollector implements Collector {
+  private final boolean compresses;
   private final Path home;
   private final Path source;
   private final Path target;
@@ -17,7 +18,9 @@ final class RsyncCollector implements Collector {
   private final Rsync daemon;
   private Optional<Rsync> client = Optional.empty();
 
-  RsyncCollector(Path home, Path source) throws IOException, InterruptedException {
+  RsyncCollector(Path home, Path source, boolean compresses)
+      throws IOException, InterruptedException {
+    this.compresses = compresses;
     this.home = home;
     this.source = source;
     target = Files.createDirectory(home.resolve("collected"));
@@ -38,7 +41,7 @@ final class RsyncCollector implements Collector {
 
   @Override
   public void send() throws IOException, InterruptedException {
-    client = Optional.of(Rsync.move(home, source, proxy.port()));
+    client = Optional.of(Rsync.move(home, source, proxy.port(), compresses));
   }
 
   @Override

@@ -85,6 +85,17 @@ final class FieldProcess implements AutoCloseable {
     return builder;
   }
 
+  /** Runs a program without input, and returns its output. Throws with that if it fails. */
+  static String output(ProcessBuilder program) throws IOException, InterruptedException {
+    Process process = program.start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(String.join(" ", program.command()) + " failed: " + output.strip());
+    }
+    return output;
+  }
+
   /** Whether a program is installed: it runs with this argument and succeeds. */
   static boolean isInstalled(String program, String argument) throws InterruptedException {
     try {

@@ -19,7 +19,6 @@ import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -138,6 +137,11 @@ public final class FieldSwarm {
     return new FieldSwarm(folder, build, Map.of("ECHOFIELD_JAVA_OPTS", "-Dechofield.fixed-load=0"));
   }
 
+  /** Returns a view of this swarm whose agents run from a build with more options for Java. */
+  public FieldSwarm withJavaOptions(Build other, String options) {
+    return new FieldSwarm(folder, other, Map.of("ECHOFIELD_JAVA_OPTS", options));
+  }
+
   /** Deletes a member's data folder except its keys. The member must be stopped. */
   public void wipeData(String name) throws IOException {
     Path keys = keys(name);
@@ -230,14 +234,7 @@ public final class FieldSwarm {
     List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
     command.addAll(arguments);
     command.addAll(List.of("--data-dir", dataDir(name).toString()));
-    Process process = FieldProcess.builder(command, folder, environment()).start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(
-          String.join(" ", arguments) + " failed on " + name + ": " + output.strip());
-    }
-    return output;
+    return FieldProcess.output(FieldProcess.builder(command, folder, environment()));
   }
 
   /** Returns a command of this build, for the only running member. */

@@ -35,7 +35,7 @@ public final class Rsync implements AutoCloseable {
   /** Runs rsync again after exit codes 5, 10 and 12, which mean that the connection has failed. */
   private static final String MOVE_SCRIPT =
       """
-      until rsync --recursive --times --partial --fsync --remove-source-files "$1/" "$2"; do
+      until rsync --recursive --times --partial --fsync --remove-source-files "$3" "$1/" "$2"; do
         case $? in 5 | 10 | 12) sleep 1 ;; *) exit 1 ;; esac
       done
       exec sleep infinity
@@ -111,9 +111,17 @@ public final class Rsync implements AutoCloseable {
    *
    * @param home receives the log
    */
-  public static Rsync move(Path home, Path folder, int port)
+  public static Rsync move(Path home, Path folder, int port, boolean compresses)
       throws IOException, InterruptedException {
-    List<String> command = List.of("sh", "-c", MOVE_SCRIPT, "sh", folder.toString(), address(port));
+    List<String> command =
+        List.of(
+            "sh",
+            "-c",
+            MOVE_SCRIPT,
+            "sh",
+            folder.toString(),
+            address(port),
+            compresses ? "--compress" : "--no-compress");
     return new Rsync(
         FieldProcess.start(PROGRAM, command, home, home.resolve("rsync.out"), Map.of()));
   }

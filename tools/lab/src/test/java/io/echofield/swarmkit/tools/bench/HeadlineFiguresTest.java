@@ -67,8 +67,10 @@ class HeadlineFiguresTest {
   @Test
   void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
     for (Benchmark benchmark : Benchmarks.ALL) {
-      // The figures of collect come from the faster machine.
-      Path record = benchmark instanceof FileCollection ? EPYC_RESULTS : RESULTS;
+      // The figures of collecting come from the faster machine.
+      boolean collects =
+          benchmark instanceof FileCollection || benchmark.name().startsWith("bulk-");
+      Path record = collects ? EPYC_RESULTS : RESULTS;
       assertThat(Files.readAllLines(record)).contains("## " + benchmark.name());
     }
     for (Path file : List.of(RESULTS, EPYC_RESULTS)) {

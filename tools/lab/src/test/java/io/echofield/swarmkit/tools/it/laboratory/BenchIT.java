@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small benchmarks in the distribution: every row is there, and no number is looked at. */
 @Needs.Time
@@ -140,6 +142,33 @@ class BenchIT extends InLab {
     AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("connected to equal"))
+        .isNotEmpty()
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
+    nothingIsLeft();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @LongOnly
+  @Needs.Root
+  @ValueSource(
+      strings = {
+        "bulk-stop --seconds=10 --megabits=10",
+        "bulk-carry --megabytes=8 --idle-seconds=1",
+        "bulk-cpu --megabytes=2 --idle-seconds=1",
+        "bulk-text --megabytes=1 --ways=1",
+        "bulk-long --megabytes=1 --ways=2",
+        "bulk-stations --stations=2 --megabytes=2"
+      })
+  void bulkDataIsMeasured(String arguments) throws Exception {
+    List<String> command =
+        new ArrayList<>(List.of(lab.home().resolve("bin/echofield").toString(), "bench"));
+    command.addAll(List.of(arguments.split(" ", -1)));
+    command.addAll(List.of("--rounds=1", "--folder=" + folder.resolve("tmp"), "-q", "-o", "json"));
+    Lab.Result result = lab.runProgram(command, COLLECT_SECONDS_MAX);
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    assertThat(result.json().docs("benchmarks").get(0).docs("rows"))
+        .filteredOn(row -> row.text("side").equals("echofield"))
         .isNotEmpty()
         .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();

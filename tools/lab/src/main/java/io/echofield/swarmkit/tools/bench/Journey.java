@@ -1,0 +1,133 @@
+package io.echofield.swarmkit.tools.bench;
+
+import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.field.FieldMachine;
+import io.echofield.swarmkit.tools.field.Wait;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A base, a van and a station without an uplink, each on a {@link FieldMachine}. They find each
+ * other as in the field. Not thread-safe.
+ */
+final class Journey implements AutoCloseable {
+  static final String BASE = "base";
+  static final String VAN = "van";
+  static final String STATION = "station";
+  static final String FIELD_NETWORK = "198.51.100";
+
+  private static final String DEPOT_NETWORK = "192.0.2";
+
+  /** By then van and station know that they are cut off. */
+  private static final int DRIVING_SECONDS = 45;
+
+  private final Path folder;
+  private final Build build;
+  private final Map<String, FieldMachine> machines = new LinkedHashMap<>();
+
+  Journey(Path folder, Build build) {
+    this.folder = folder;
+    this.build = build;
+  }
+
+  /** Sets up base and station, and starts them. The station collects the files. */
+  void start(FileBatch files) throws IOException, InterruptedException {
+    Path camera = Files.createDirectory(folder.resolve("camera"));
+    files.write(camera);
+    add(BASE, "collected: {folder: '%s'}".formatted(folder.resolve("collected")));
+    add(STATION, "collect: [{folder: '%s', settle: 1s}]".formatted(camera));
+    type(BASE, "swarm", "create", "North Sea", "--encrypt", "--yes");
+    String key = folder.resolve("station.key").toString();
+    type(BASE, "swarm", "invite", STATION, "--offline", "--file", key);
+    type(STATION, "join", key, "--accept", "nearby");
+    startAgent(BASE);
+    startAgent(STATION);
+  }
+
+  /** Lets a van join at the base and drive off. Returns its cable to the base. */
+  FieldMachine.Cable sendVan(int megabits) throws IOException, InterruptedException {
+    add(VAN, "");
+    FieldMachine.Cable depot =
+        FieldMachine.Cable.lay("depot", DEPOT_NETWORK, machine(BASE), machine(VAN), megabits);
+    depot.setPluggedIn(true);
+    startAgent(VAN);
+    String code = folder.resolve("van.code").toString();
+    type(BASE, "swarm", "invite", VAN, "--file", code);
+    type(
+        VAN,
+        "join",
+        code,
+        "--accept",
+        "nearby,carry=50GB",
+        "--link",
+        "mqtts://" + DEPOT_NETWORK + ".1");
+    type(BASE, "task", "add", "notify", "--param", "text=goodbye", "--on", VAN, "--wait");
+    depot.setPluggedIn(false);
+    TimeUnit.SECONDS.sleep(DRIVING_SECONDS);
+    return depot;
+  }
+
+  /** Returns an unplugged cable between station and van. */
+  FieldMachine.Cable fieldCable(int megabits) throws IOException, InterruptedException {
+    return FieldMachine.Cable.lay("field", FIELD_NETWORK, machine(STATION), machine(VAN), megabits);
+  }
+
+  private void add(String name, String settings) throws IOException, InterruptedException {
+    Files.writeString(
+        folder.resolve(name + ".yaml"),
+        "node_id: %s\ndata_dir: '%s'\n%s\n".formatted(name, folder.resolve(name), settings));
+    machines.put(name, new FieldMachine(name, folder));
+  }
+
+  private void startAgent(String name) throws IOException, InterruptedException {
+    machine(name).start(command(name, "agent", "run"));
+    Path running = folder.resolve(name).resolve("running.json");
+    Wait.until(name + " runs", AgentPair.WAIT_MILLIS_MAX, () -> Files.exists(running));
+  }
+
+  FieldMachine machine(String name) {
+    return machines.get(name);
+  }
+
+  /** Runs a command of EchoField on a machine. */
+  void type(String name, String... words) throws IOException, InterruptedException {
+    machine(name).run(command(name, words));
+  }
+
+  private List<String> command(String name, String... words) {
+    List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
+    command.addAll(List.of(words));
+    command.addAll(List.of("--config", folder.resolve(name + ".yaml").toString()));
+    return command;
+  }
+
+  long bytesOnVan() {
+    return completeBytes(folder.resolve(VAN).resolve("carry/van/parcels"));
+  }
+
+  /** Returns the size of a folder's files without rsync's hidden, incomplete one. */
+  static long completeBytes(Path folder) {
+    return Stream.ofNullable(folder.toFile().listFiles((any, name) -> !name.startsWith(".")))
+        .flatMap(Stream::of)
+        .mapToLong(File::length)
+        .sum();
+  }
+
+  /** Returns the folder in which the station's files arrive. */
+  Path target() {
+    return folder.resolve("collected").resolve(STATION).resolve("camera");
+  }
+
+  @Override
+  public void close() {
+    machines.values().forEach(FieldMachine::close);
+  }
+}
