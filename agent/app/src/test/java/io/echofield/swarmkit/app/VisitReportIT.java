@@ -97,6 +97,9 @@ class VisitReportIT {
       ok(base, "swarm.create", Map.of("title", "North", "encrypt", true));
       ok(station, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
       await(TIMEOUT).until(() -> !readings(station, base).isEmpty());
+      await(TIMEOUT)
+          .until(
+              () -> station.node().driver().query(core -> core.roster().base()).join().isPresent());
 
       Files.delete(cable);
       Files.write(camera.resolve("1.jpg"), new byte[300_000]);

@@ -54,6 +54,11 @@ final class RunningCollectHost implements DeliveryHost {
   }
 
   @Override
+  public boolean lacksBase() {
+    return !collect.isInOpenSwarm() && collect.base().isEmpty();
+  }
+
+  @Override
   public boolean isReady() {
     return collect.isReady();
   }

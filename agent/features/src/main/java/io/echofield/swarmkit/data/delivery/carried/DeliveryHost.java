@@ -28,6 +28,11 @@ public interface DeliveryHost {
   /** Returns the base to which this node sends its data; empty while the node is starting. */
   Optional<Author> currentBase();
 
+  /** Whether this node has joined a swarm, but lost its link before it learned who the base is. */
+  default boolean lacksBase() {
+    return false;
+  }
+
   /** Returns a member that was removed. */
   default Optional<Member> formerMember(Author author) {
     return Optional.empty();

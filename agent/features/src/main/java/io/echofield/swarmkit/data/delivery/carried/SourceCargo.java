@@ -45,6 +45,8 @@ public final class SourceCargo implements Cargo {
   public void refresh() throws IOException {
     if (!host.isReady()) {
       throw starting();
+    } else if (host.lacksBase() && sources().findAny().isPresent()) {
+      throw new IOException("this machine does not know its base yet; bring a drive from the base");
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 abstract class CarryMachine extends SimulatedProcess implements DeliveryHost {
   final SimulatedMember self;
   final CarrySimulation sim;
+  boolean lacksBase;
 
   CarryMachine(CarrySimulation sim, String name) {
     this.sim = sim;
@@ -95,5 +96,10 @@ abstract class CarryMachine extends SimulatedProcess implements DeliveryHost {
   @Override
   public String toString() {
     return self.name();
+  }
+
+  @Override
+  public boolean lacksBase() {
+    return lacksBase;
   }
 }

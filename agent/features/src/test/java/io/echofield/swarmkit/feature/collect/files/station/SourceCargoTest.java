@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
@@ -56,6 +57,13 @@ class SourceCargoTest {
 
   private static StreamPosition positionOf(Shipment.Packed packed) throws IOException {
     return PieceFormat.positionOf(PieceOffer.parseFrom(packed.details().toArray()));
+  }
+
+  @Test
+  void aStopDoesNotEndAsDoneWhileTheStationLacksItsBase() {
+    station.lacksBase = true;
+    assertThatThrownBy(station.self.cargoes.get(0)::refresh)
+        .hasMessageContaining("does not know its base");
   }
 
   @Test
