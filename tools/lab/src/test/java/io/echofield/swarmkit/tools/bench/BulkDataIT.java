@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Needs.Time
 @Gate
 class BulkDataIT extends InLab {
-  private static final Duration IDLE_MAX = Duration.ofSeconds(120);
+  private static final Duration IDLE_MAX = Duration.ofMinutes(2);
   private static final String NSS = "libsoftokn3";
 
   private TutorialSwarm swarm;
