@@ -35,6 +35,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,7 @@ class FetchTest {
   // the source
   private Offers offers;
   private Sender sender;
+  private Predicate<Request> isLost = request -> false;
 
   // the reader
   private Downloads downloads;
@@ -97,7 +99,11 @@ class FetchTest {
     OfferCatalogue catalogue = new OfferCatalogue(router, offers, new ProgressBoard());
     router.deliverTo(
         StreamId.Kind.FILE,
-        request -> sender.serve(request, catalogue),
+        request -> {
+          if (!isLost.test((Request) request.content())) {
+            sender.serve(request, catalogue);
+          }
+        },
         message -> answers.add(message.content()));
     offers.retainOnly(List.of(fetch));
     offers.prepare(fetch, source -> {});
@@ -162,9 +168,12 @@ class FetchTest {
 
   @Test
   void aSourceThatRestartsWithAnotherFileLeavesNoMixture() throws IOException {
+    // Otherwise the rest of the first file may be on its way already.
+    isLost = request -> request.offset() + request.length() > CONTENT.size();
     runUntil(() -> receivedBytes > 1.5 * PIECE_BYTES);
     stopSource();
     Files.write(file, OTHER_CONTENT.toArray());
+    isLost = request -> false;
     startSource();
 
     assertFetches(OTHER_CONTENT);
