@@ -137,6 +137,11 @@ class CarryCrashTest {
   }
 
   @Test
+  void aFileThatIsRenamedAndDeletedBetweenTwoScansLooksOverwritten() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(3_200_103);
+  }
+
+  @Test
   void lateParcelsFromAFullStationDoNotPassForItsRestore() throws IOException {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_170_043);
   }

@@ -146,8 +146,21 @@ final class WrittenFolder {
     disk.removeDurably(file.path());
     station.disks().openPaths.remove(file.path());
     file.gone = true;
+    if (looksOverwritten(file)) {
+      file.seen = Optional.empty();
+    }
     markChanged(file);
     announce(file.path());
+  }
+
+  /**
+   * Whether a removed file has had its last name only between two scans, and another file has taken
+   * an earlier one. Each scan then finds exactly what it would find after an overwrite.
+   */
+  private boolean looksOverwritten(WrittenFile file) {
+    return file.justRenamed
+        && station.now() < file.noticeableMillis
+        && files.stream().anyMatch(other -> !other.gone && file.paths.contains(other.path()));
   }
 
   /** Called before the agent deletes a file. */
