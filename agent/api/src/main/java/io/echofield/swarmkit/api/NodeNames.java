@@ -47,9 +47,7 @@ public final class NodeNames {
 
   /** Returns the nodes that hold the authority key, joined by "or"; empty if this node holds it. */
   public static String authorities(SwarmNode node) {
-    return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
-        ? ""
-        : String.join(" or ", authorityHolders(node));
+    return node.roster().isBase(node.self()) ? "" : String.join(" or ", authorityHolders(node));
   }
 
   /** Returns the names of the members that have the authority's key. */

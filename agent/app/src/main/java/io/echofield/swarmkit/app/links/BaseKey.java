@@ -32,7 +32,7 @@ final class BaseKey {
             .filter(member -> !member.hasAuthority())
             .flatMap(member -> known.pinsOf(member.author()).stream())
             .toList();
-    boolean wasBase = node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
+    boolean wasBase = node.roster().isBase(node.self());
     return pins(links.stream().filter(joined))
         .findFirst()
         .or(() -> wasBase ? ownPin : Optional.empty())

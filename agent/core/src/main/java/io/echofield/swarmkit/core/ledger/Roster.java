@@ -32,6 +32,11 @@ public interface Roster {
 
   Optional<Member> member(Author author);
 
+  /** Returns whether a member has the authority key. After a takeover, two may have it. */
+  default boolean isBase(Author author) {
+    return member(author).filter(Member::hasAuthority).isPresent();
+  }
+
   /** Returns a member that was removed as lost: its entries and its orders stay valid (K-20). */
   default Optional<Member> lostMember(Author author) {
     return Optional.empty();

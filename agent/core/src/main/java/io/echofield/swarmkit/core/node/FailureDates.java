@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -135,7 +134,7 @@ public final class FailureDates {
 
   /** Whether this node is the base, and expects no old entries of a machine. */
   private boolean isNews(SwarmNode node, Author machine, long nowMillis) {
-    return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
+    return node.roster().isBase(node.self())
         && (nowMillis - epochSinceMillis > CATCH_UP_MILLIS
             || epochSinceMillis - node.roster().memberSinceMillis(machine) < THRESHOLD_MILLIS);
   }

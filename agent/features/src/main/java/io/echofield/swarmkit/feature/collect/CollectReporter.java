@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.node.MetricsText;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.delivery.ExpectedSources;
@@ -129,10 +128,7 @@ final class CollectReporter implements Feature, ExecutionHook {
   }
 
   private Sources sources() {
-    boolean isBase =
-        node.client()
-            .query(
-                core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
+    boolean isBase = node.client().query(core -> core.roster().isBase(core.self()));
     if (!node.isLive()) {
       return Sources.of(
           SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf));

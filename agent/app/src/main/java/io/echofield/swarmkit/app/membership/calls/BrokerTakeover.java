@@ -151,7 +151,7 @@ final class BrokerTakeover {
                 servers.stream().flatMap(one -> one.admitted().stream()))
             .toList();
     return (rejected.isEmpty() && admitted.isEmpty())
-            || !node.driver().query(BrokerTakeover::isBase).join()
+            || !node.driver().query(core -> core.roster().isBase(core.self())).join()
         ? new UnknownMachines(List.of(), List.of())
         : node.driver().query(core -> withNames(core, rejected, admitted)).join();
   }
@@ -168,10 +168,6 @@ final class BrokerTakeover {
     return node.continuity(System.currentTimeMillis()).hadBreak()
         || Stream.concat(roster.members().stream(), removed)
             .anyMatch(member -> member.hasAuthority() && !member.author().equals(node.self()));
-  }
-
-  private static boolean isBase(SwarmNode node) {
-    return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
   }
 
   private static UnknownMachines withNames(

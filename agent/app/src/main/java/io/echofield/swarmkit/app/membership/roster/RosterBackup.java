@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.membership.roster;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -44,7 +43,7 @@ public final class RosterBackup implements AfterCommitHook {
         RosterPort.of(driver).importEntries(RosterFile.load(keysFolder, codec));
       } else if (added > 0
           && lastItemCount <= RosterFile.ENTRIES_MAX
-          && roster.member(node.self()).filter(Member::hasAuthority).isPresent()) {
+          && roster.isBase(node.self())) {
         Set<Entry> entries = new LinkedHashSet<>(RosterFile.load(keysFolder, codec));
         if (entries.addAll(roster.read(node.ledger().reader(), 1, lastItemCount))) {
           RosterFile.write(keysFolder, List.copyOf(entries));
