@@ -20,10 +20,13 @@ public final class UnknownLogins {
   @GuardedBy("this")
   private final Map<String, Boolean> admittedNames = BoundedMap.lru(NAMES_MAX);
 
+  @GuardedBy("this")
+  private boolean hasNewAdmission;
+
   public synchronized void add(String name, boolean admitted) {
     if (admitted) {
       rejectedNanosByName.remove(name);
-      admittedNames.put(name, true);
+      hasNewAdmission |= admittedNames.put(name, true) == null;
     } else {
       rejectedNanosByName.put(name, System.nanoTime());
     }
@@ -38,5 +41,12 @@ public final class UnknownLogins {
 
   public synchronized List<String> admitted() {
     return List.copyOf(admittedNames.keySet());
+  }
+
+  /** Returns whether a further name was admitted since the last call. */
+  public synchronized boolean pollNewAdmission() {
+    boolean result = hasNewAdmission;
+    hasNewAdmission = false;
+    return result;
   }
 }

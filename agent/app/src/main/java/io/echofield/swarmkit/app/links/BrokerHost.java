@@ -292,7 +292,7 @@ public final class BrokerHost implements AutoCloseable {
 
   private void poll() {
     try {
-      takeover.recordAdmitted(unknownLogins().admitted());
+      takeover.recordAdmitted(unknownLogins());
       refreshAccess();
       if (++pollCount % POLLS_PER_ADDRESS_CHECK == 0 && certificate.isPresent()) {
         certificate.get().renew(certificateNames());
@@ -367,7 +367,7 @@ public final class BrokerHost implements AutoCloseable {
   /** Stops watching. The broker runs until its {@link BrokerSlot} stops it. */
   @Override
   public void close() {
-    takeover.recordAdmitted(unknownLogins().admitted());
+    takeover.recordAdmitted(unknownLogins());
     watcher.shutdownNow();
   }
 }

@@ -117,7 +117,7 @@ public final class HubHost implements AutoCloseable {
 
   private void poll() {
     try {
-      takeover.recordAdmitted(unknownLogins().admitted());
+      takeover.recordAdmitted(unknownLogins());
       accessControl.setMemberSets(driver.query(MemberSets::of).join());
       accessControl.setTakingOver(takeover.isOpen(driver, System.currentTimeMillis()));
       if (++pollCount % POLLS_PER_ADDRESS_CHECK == 0 && certificate.isPresent()) {
@@ -137,7 +137,7 @@ public final class HubHost implements AutoCloseable {
 
   @Override
   public void close() {
-    takeover.recordAdmitted(unknownLogins().admitted());
+    takeover.recordAdmitted(unknownLogins());
     watcher.shutdownNow();
   }
 }

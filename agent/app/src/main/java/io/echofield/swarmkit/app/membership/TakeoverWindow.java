@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership;
 
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -40,7 +41,6 @@ public record TakeoverWindow(Path keys, long beginMillis, Set<String> present) {
   private static final long ENDED_MILLIS = 1;
 
   private static final long DURATION_MILLIS = 3_600_000;
-  private static final int PRESENT_BYTES_MAX = 1 << 20;
 
   public TakeoverWindow {
     present = Set.copyOf(present);
@@ -50,9 +50,8 @@ public record TakeoverWindow(Path keys, long beginMillis, Set<String> present) {
   public static TakeoverWindow read(Path keys) {
     try {
       long begin = Long.parseLong(PrivateText.read(keys.resolve(FILE_NAME), 32).strip());
-      Path peers = keys.resolve(PRESENT_FILE_NAME);
-      String present = Files.exists(peers) ? PrivateText.read(peers, PRESENT_BYTES_MAX) : "";
-      return new TakeoverWindow(keys, begin, Set.copyOf(present.lines().toList()));
+      return new TakeoverWindow(
+          keys, begin, Set.copyOf(LineSet.read(keys.resolve(PRESENT_FILE_NAME))));
     } catch (IOException | NumberFormatException e) {
       return new TakeoverWindow(keys, 0, Set.of());
     }
@@ -108,10 +107,10 @@ public record TakeoverWindow(Path keys, long beginMillis, Set<String> present) {
   }
 
   /** Stores the names that a broker or hub has admitted. A failure is only logged. */
-  public void recordAdmitted(List<String> names) {
+  public void recordAdmitted(UnknownLogins logins) {
     try {
-      if (!names.isEmpty() && Files.exists(keys.resolve(FILE_NAME))) {
-        LineSet.add(keys.resolve(ADMITTED_FILE_NAME), names);
+      if (logins.pollNewAdmission() && Files.exists(keys.resolve(FILE_NAME))) {
+        LineSet.add(keys.resolve(ADMITTED_FILE_NAME), logins.admitted());
       }
     } catch (IOException e) {
       LOG.debug("takeover admitted=not-stored reason=\"{}\"", FileErrors.of(e));

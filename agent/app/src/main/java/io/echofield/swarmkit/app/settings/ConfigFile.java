@@ -34,7 +34,7 @@ public record ConfigFile(String label, Path path) {
   public static final String NAME = "echo_config.yaml";
 
   /** Maximum size of a configuration file. A larger one is rejected. */
-  static final int BYTES_MAX = 65_536;
+  public static final int BYTES_MAX = 65_536;
 
   /**
    * Finds the configuration file. A file named by an option or the environment must exist;

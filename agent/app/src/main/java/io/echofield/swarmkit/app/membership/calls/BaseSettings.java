@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.membership.keys.BaseSettingsText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.app.settings.ConfigFile;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -33,9 +34,6 @@ final class BaseSettings {
 
   /** The file, in the keys folder, with the password hashes that recovery files contained. */
   static final String RECOVERED_FILE_NAME = "takeover.accounts";
-
-  /** The limit that a configuration file has. */
-  private static final int FILE_BYTES_MAX = 65_536;
 
   private BaseSettings() {}
 
@@ -75,7 +73,7 @@ final class BaseSettings {
       throws AgentException {
     try {
       if (!Files.notExists(file)) {
-        contentByName.put(name, FileText.readLenient(file, FILE_BYTES_MAX));
+        contentByName.put(name, FileText.readLenient(file, ConfigFile.BYTES_MAX));
       }
     } catch (IOException e) {
       throw new AgentException(
