@@ -185,13 +185,12 @@ final class RequestWindow {
     lastMessageMillis = outstanding.isEmpty() && !silent ? nowMillis : lastMessageMillis;
     SentRequest request = new SentRequest(stream, round, offset, length, nowMillis);
     request.isInBurst =
-        outstanding.isEmpty()
-            || outstanding.stream()
-                .allMatch(
-                    one ->
-                        one.isInBurst
-                            && one.missing == one.length
-                            && nowMillis - one.millis < QUEUE_MILLIS);
+        outstanding.stream()
+            .allMatch(
+                one ->
+                    one.isInBurst
+                        && one.missing == one.length
+                        && nowMillis - one.millis < QUEUE_MILLIS);
     request.reservations.add(Reservation.take(sourceLimit, length));
     request.reservations.add(Reservation.take(silent ? new Limit() : link, length));
     outstanding.add(request);
