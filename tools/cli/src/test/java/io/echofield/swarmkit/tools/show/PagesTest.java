@@ -536,7 +536,8 @@ class PagesTest {
     assertThat(
             String.join(
                 " ",
-                SwarmFormatter.formatRecovered(answer.as(SwarmRecovered.class), Optional.empty())))
+                RecoveryFormatter.formatRecovered(
+                    answer.as(SwarmRecovered.class), Optional.empty())))
         .contains("Correct that before you remove")
         .doesNotContain("reconnect");
   }

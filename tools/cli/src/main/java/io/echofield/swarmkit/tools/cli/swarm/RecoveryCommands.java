@@ -19,7 +19,7 @@ import io.echofield.swarmkit.tools.cli.PassphraseOption;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
-import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import io.echofield.swarmkit.tools.show.RecoveryFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +90,8 @@ public final class RecoveryCommands {
         }
         return print(
             Answers.replaceSecretWithFile(answer, "text", file),
-            (doc, colours, now) -> SwarmFormatter.formatBackup(backup, file, secret.isPresent()));
+            (doc, colours, now) ->
+                RecoveryFormatter.formatBackup(backup, file, secret.isPresent()));
       }
     }
 
@@ -179,7 +180,7 @@ public final class RecoveryCommands {
         return print(
             answer,
             (doc, colours, now) ->
-                SwarmFormatter.formatRecovered(doc.as(SwarmRecovered.class), start));
+                RecoveryFormatter.formatRecovered(doc.as(SwarmRecovered.class), start));
       }
     }
   }

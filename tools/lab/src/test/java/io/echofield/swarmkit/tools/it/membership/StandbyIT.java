@@ -22,7 +22,7 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
-import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import io.echofield.swarmkit.tools.show.RecoveryFormatter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ class StandbyIT {
     assertThat(
             String.join(
                     " ",
-                    SwarmFormatter.formatRecovered(
+                    RecoveryFormatter.formatRecovered(
                         answer.as(SwarmRecovered.class), Optional.empty()))
                 .replaceAll(" +", " "))
         .contains("they use port 1,", "away")
