@@ -92,7 +92,7 @@ class VisitReportIT {
         Agent station =
             start(
                 "station",
-                common + "accept: {drives: true}\ncollect: [{folder: " + camera + ", settle: 1s}]",
+                common + "accept: {drives: true}\ncollect: [{folder: " + camera + ", settle: 5s}]",
                 List.of())) {
       ok(base, "swarm.create", Map.of("title", "North", "encrypt", true));
       ok(station, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));

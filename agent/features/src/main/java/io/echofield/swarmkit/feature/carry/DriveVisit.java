@@ -48,9 +48,6 @@ final class DriveVisit {
    */
   private static final int NEW_REPORT_LOOKS_MIN = 6;
 
-  /** Longest wait for a sign that the link to the base works, or for its end. */
-  private static final long LINK_CHECK_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
-
   /** The visit fails when its link has waited this long, not counting the copying. */
   private static final long DELAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(20);
 
@@ -62,7 +59,6 @@ final class DriveVisit {
   private final CarryCalls calls;
   private final Inboxes inboxes;
   private final Path mountPoint;
-  private final long startMillis = LinkThread.monoMillis();
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final DriveAccess access = new DriveAccess(LOOK_MILLIS, () -> pause(0));
 
@@ -203,7 +199,7 @@ final class DriveVisit {
   private void awaitActions(InboxLink link, int idleLooksMin) throws IOException {
     long endMillis = LinkThread.monoMillis() + ACTION_MILLIS_MAX;
     int idleLooks = 0;
-    while ((idleLooks < idleLooksMin || node.client().query(this::mayHaveLostBase))
+    while (idleLooks < idleLooksMin
         && LinkThread.monoMillis() < endMillis
         && link.status().state() != LinkStatus.State.AWAY) {
       access.requireAnswer(link.silentMillis());
@@ -211,20 +207,6 @@ final class DriveVisit {
       idleLooks +=
           node.client().query(core -> core.hasActiveWork() || reportsFailure(core)) ? 0 : 1;
     }
-  }
-
-  /**
-   * A link that has just broken still seems to lead to the base, and the drive would get no data.
-   */
-  private boolean mayHaveLostBase(SwarmNode core) {
-    long now = core.now().wallMillis();
-    long passedMillis = LinkThread.monoMillis() - startMillis;
-    return passedMillis < LINK_CHECK_MILLIS_MAX
-        && core.roster()
-            .base()
-            .flatMap(base -> core.board().viewIfReachable(base.author(), now))
-            .filter(view -> now - view.lastSeenWallMillis() > passedMillis)
-            .isPresent();
   }
 
   private static boolean reportsFailure(SwarmNode core) {

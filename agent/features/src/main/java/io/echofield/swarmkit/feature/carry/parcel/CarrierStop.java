@@ -36,6 +36,7 @@ public final class CarrierStop {
   private StopResult loaded = new StopResult();
   private Map<ShipmentKey, Long> revisions = Map.of();
   private Optional<SettlingWait> settling = Optional.empty();
+  private boolean userWaits;
   private long newsMillis;
   private long unloadMillis;
   private long loadMillis;
@@ -49,7 +50,7 @@ public final class CarrierStop {
     checkAgain();
   }
 
-  /** Makes both steps due, because the carrier may have changed or a user is waiting. */
+  /** Makes both steps due, because the carrier may have changed. */
   public void checkAgain() {
     newsMillis = clock.getAsLong();
     unloadMillis = newsMillis;
@@ -58,11 +59,20 @@ public final class CarrierStop {
   }
 
   /**
+   * Makes both steps due for a user, who will take the carrier away. It then also gets the data
+   * that a link should send.
+   */
+  public void onUserRequest() {
+    checkAgain();
+    userWaits = true;
+  }
+
+  /**
    * Begins to wait for the files that are settling now, and loads them when they have settled. Each
    * source limits the wait too.
    */
   public void awaitSettling(long millisMax) {
-    checkAgain();
+    onUserRequest();
     settling = Optional.of(new SettlingWait(clock.getAsLong(), millisMax));
   }
 
@@ -92,16 +102,24 @@ public final class CarrierStop {
   @CanIgnoreReturnValue
   public StopResult load() throws IOException {
     Optional<SettlingWait> wait = settling.filter(SettlingWait::isPending);
-    wait.ifPresent(one -> one.begin(depot.waiting()));
+    wait.ifPresent(one -> one.begin(shipments()));
     loadIfDue();
     // A delayed pass may not have seen all sources yet.
     if (wait.isPresent()
         && loaded.delay().isEmpty()
-        && wait.get().pollEnd(depot.waiting(), !loaded.notFitting().isEmpty(), clock.getAsLong())) {
+        && wait.get().pollEnd(shipments(), !loaded.notFitting().isEmpty(), clock.getAsLong())) {
       loadMillis = clock.getAsLong();
       loadIfDue();
     }
+    userWaits &=
+        unloaded.delay().isPresent()
+            || loaded.delay().isPresent()
+            || settling.filter(SettlingWait::isPending).isPresent();
     return loaded;
+  }
+
+  private List<Shipment> shipments() {
+    return userWaits ? depot.waitingOrUnderWay() : depot.waiting();
   }
 
   private void loadIfDue() throws IOException {
@@ -110,7 +128,7 @@ public final class CarrierStop {
     if (now >= loadMillis) {
       depot.refresh(refreshed);
     }
-    List<Shipment> waiting = depot.waiting();
+    List<Shipment> waiting = shipments();
     Map<ShipmentKey, Long> current = new HashMap<>();
     boolean hasNews = false;
     for (Shipment shipment : waiting) {

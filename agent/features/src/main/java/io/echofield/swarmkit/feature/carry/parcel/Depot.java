@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -92,6 +93,21 @@ public final class Depot {
 
   /** Returns the shipments that need a carrier. */
   public List<Shipment> waiting() {
+    return waiting(shipment -> false);
+  }
+
+  /**
+   * Returns the shipments that need a carrier, and the data that a link is about to send. A link
+   * that has just broken looks the same, for up to minutes.
+   */
+  List<Shipment> waitingOrUnderWay() {
+    return waiting(
+        shipment ->
+            !shipment.heading().destination().equals(self())
+                && (shipment.isContinuous() || shipment.waitingBytes() > 0));
+  }
+
+  private List<Shipment> waiting(Predicate<Shipment> goesDespiteLink) {
     List<Shipment> all = allShipments();
     if (all.isEmpty()) {
       return all;
@@ -99,7 +115,9 @@ public final class Depot {
     Set<Author> near =
         nearOnes.apply(
             all.stream().map(one -> one.heading().destination()).collect(Collectors.toSet()));
-    return all.stream().filter(one -> !near.contains(one.heading().destination())).toList();
+    return all.stream()
+        .filter(one -> !near.contains(one.heading().destination()) || goesDespiteLink.test(one))
+        .toList();
   }
 
   static ParcelRoute routeOf(Shipment shipment) {

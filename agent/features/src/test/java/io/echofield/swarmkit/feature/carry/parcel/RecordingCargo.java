@@ -21,6 +21,7 @@ public final class RecordingCargo implements Cargo {
   String kind = "test";
   Bytes details = Bytes.EMPTY;
   Settling settling = Settling.NONE;
+  boolean continuous;
   public Function<Parcel, Need> needs = parcel -> Need.NOW;
 
   /** Runs before a parcel is stored, and may refuse it. */
@@ -65,6 +66,11 @@ public final class RecordingCargo implements Cargo {
           @Override
           public Settling settling(Optional<Settling> earlier) {
             return settling;
+          }
+
+          @Override
+          public boolean isContinuous() {
+            return continuous;
           }
 
           @Override

@@ -19,14 +19,16 @@ class SettlingWaitTest {
 
   private final List<Bytes> ranges = new ArrayList<>();
   private long nowMillis;
+  private SimulatedMember base;
+  private SimulatedMember station;
   private RecordingCargo cargo;
   private SimulatedDrive drive;
   private CarrierStop stop;
 
   @BeforeEach
   void plugIn(@TempDir Path folder) throws IOException {
-    SimulatedMember base = new SimulatedMember(folder, "base");
-    SimulatedMember station = new SimulatedMember(folder, "station");
+    base = new SimulatedMember(folder, "base");
+    station = new SimulatedMember(folder, "station");
     SimulatedMember.introduce(List.of(base, station));
     cargo = new RecordingCargo(station);
     cargo.send(base, ranges);
@@ -65,5 +67,26 @@ class SettlingWaitTest {
     drive.setLimit(1_000);
     ranges.add(RecordingCargo.text(1, 2_000));
     assertThat(waitsAt(0)).isFalse();
+  }
+
+  @Test
+  void aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive() throws IOException {
+    station.near.add(base.author());
+    cargo.continuous = true;
+
+    theDriveHasTheFileWhenTheWaitEnds();
+  }
+
+  @Test
+  void aDriveThatStaysLeavesLaterFilesToTheLink() throws IOException {
+    aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive();
+    ranges.add(RecordingCargo.text(2, 2_000));
+
+    assertThat(waitsAt(WAIT_MILLIS_MAX)).isFalse();
+    assertThat(drive.files()).hasSize(1);
+
+    stop.onUserRequest();
+    stop.load();
+    assertThat(drive.files()).hasSize(2);
   }
 }
