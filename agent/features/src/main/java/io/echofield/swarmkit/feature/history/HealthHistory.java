@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -43,8 +43,8 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   static final long WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   /**
-   * Write interval after a reading became critical, or recovered: the last cycles may show why a
-   * machine crashed.
+   * Write interval after a reading has changed its state: the last cycles may show why a machine
+   * crashed.
    */
   static final long URGENT_WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
@@ -88,8 +88,8 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private long run;
   private long runStartMono;
   private long lastWriteAttemptMono;
-  private Set<String> criticalReadings = Set.of();
-  private boolean criticalChanged;
+  private Map<String, HealthState> lastFaults = Map.of();
+  private boolean stateChanged;
 
   /** Creates a history for cycles that were not timed by this machine's clocks. */
   public HealthHistory(Path folder) {
@@ -134,17 +134,16 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     if (bufferedCycles.size() > BUFFERED_CYCLES_MAX) {
       bufferedCycles.remove(0);
     }
-    Set<String> nowCritical =
+    Map<String, HealthState> faults =
         findings.readings().stream()
-            .filter(reading -> reading.state() == HealthState.CRITICAL)
-            .map(Reading::name)
-            .collect(Collectors.toSet());
-    criticalChanged |= !nowCritical.equals(criticalReadings);
-    criticalReadings = nowCritical;
+            .filter(reading -> reading.state() != HealthState.OK)
+            .collect(Collectors.toMap(Reading::name, Reading::state, (first, other) -> first));
+    stateChanged |= !faults.equals(lastFaults);
+    lastFaults = faults;
     boolean many = bufferedCycles.size() >= CYCLES_PER_WRITE && !writeFailing;
     if (many || monoMillis - lastWriteAttemptMono >= writeIntervalMillis()) {
       lastWriteAttemptMono = monoMillis;
-      criticalChanged = false;
+      stateChanged = false;
       write();
     }
   }
@@ -152,7 +151,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** A run's first cycle is written immediately. Then the interval grows with the run's age. */
   private long writeIntervalMillis() {
     long ageMillis = lastWriteAttemptMono - runStartMono;
-    long longest = criticalChanged ? URGENT_WRITE_INTERVAL_MILLIS : WRITE_INTERVAL_MILLIS;
+    long longest = stateChanged ? URGENT_WRITE_INTERVAL_MILLIS : WRITE_INTERVAL_MILLIS;
     return lastCycle == run
         ? 0
         : Math.min(Math.max(ageMillis / 2, WRITE_INTERVAL_MILLIS_MIN), longest);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class HealthHistoryTest {
   private static final long START = Instant.parse("2026-11-02T00:00:00Z").toEpochMilli();
@@ -141,6 +142,25 @@ class HealthHistoryTest {
     barrier(killed);
 
     assertThat(samples(new HealthHistory(folder))).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEGRADED", "CRITICAL"})
+  void aFaultAndItsEndOutlastAPowerCutAMinuteLater(HealthState state) throws IOException {
+    HealthHistory killed = new HealthHistory(folder);
+    for (int i = 0; i < 100; i++) {
+      feed(killed, usual());
+    }
+    for (int i = 0; i < 3; i++) {
+      feed(killed, Findings.of(List.of(new Reading("pump", 0, state))));
+    }
+    feed(killed, usual());
+    feed(killed, usual());
+    barrier(killed);
+
+    assertThat(faults(samples(new HealthHistory(folder))))
+        .extracting(fault -> fault.get("reading") + " " + fault.get("seconds"))
+        .containsExactly("pump 90");
   }
 
   @Test
