@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.call;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.AgentCalls;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +51,9 @@ public final class ApiServer implements AutoCloseable {
   public static final String RAW_ARGUMENT = "raw";
 
   static final String ARGUMENTS_HEADER = "Echofield-Arguments";
+
+  /** Has the other fields of an answer whose field {@link #RAW_ARGUMENT} is sent as the body. */
+  static final String ANSWER_HEADER = "Echofield-Answer";
 
   static final String PATH = "/v1/";
 
@@ -244,10 +249,17 @@ public final class ApiServer implements AutoCloseable {
   public static void sendAnswer(HttpExchange exchange, int status, ApiAnswer answer)
       throws IOException {
     try (exchange) {
-      byte[] json = JSON.std.asBytes(answer.document());
-      exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.getResponseHeaders().set(EXIT_HEADER, Integer.toString(answer.exit()));
-      HttpPort.send(exchange, status, json);
+      Map<String, Object> fields = new LinkedHashMap<>(answer.document());
+      Object raw = fields.remove(RAW_ARGUMENT);
+      byte[] body = JSON.std.asBytes(fields);
+      Headers headers = exchange.getResponseHeaders();
+      headers.set("Content-Type", raw == null ? "application/json" : "application/octet-stream");
+      headers.set(EXIT_HEADER, Integer.toString(answer.exit()));
+      if (raw != null) {
+        headers.set(ANSWER_HEADER, new String(body, StandardCharsets.ISO_8859_1));
+        body = raw.toString().getBytes(StandardCharsets.ISO_8859_1);
+      }
+      HttpPort.send(exchange, status, body);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.time.Spans;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -105,7 +106,18 @@ public final class HttpAgentCalls implements AgentCalls {
     int exit = connection.getHeaderFieldInt(ApiServer.EXIT_HEADER, Exit.FAILED);
     try (InputStream in =
         status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-      return new ApiAnswer(exit, JSON.std.mapFrom(in));
+      String fields = connection.getHeaderField(ApiServer.ANSWER_HEADER);
+      if (fields == null) {
+        return new ApiAnswer(exit, JSON.std.mapFrom(in));
+      }
+      byte[] body = in.readAllBytes();
+      // Unlike a part of JSON, a part of such a body looks complete.
+      if (body.length != connection.getContentLengthLong()) {
+        throw new EOFException("its answer is incomplete");
+      }
+      Map<String, Object> document = JSON.std.mapFrom(fields.getBytes(ISO_8859_1));
+      document.put(ApiServer.RAW_ARGUMENT, new String(body, ISO_8859_1));
+      return new ApiAnswer(exit, document);
     }
   }
 

@@ -78,7 +78,7 @@ class ApiServerIT {
   }
 
   @Test
-  void rawBytesArriveUnchangedBesideTheOtherArguments() throws IOException {
+  void rawBytesTravelUnchangedBesideTheOtherFieldsInBothDirections() throws IOException {
     byte[] bytes = new byte[100_000];
     new Random(1).nextBytes(bytes);
     Map<String, Object> sent =

@@ -35,6 +35,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.transfer.answers.FileCalls;
 import io.echofield.swarmkit.feature.transfer.answers.FileList;
+import io.echofield.swarmkit.feature.transfer.answers.FileRead;
 import io.echofield.swarmkit.feature.transfer.answers.TransferList;
 import io.echofield.swarmkit.feature.transfer.answers.VanLoad;
 import io.echofield.swarmkit.feature.transfer.live.RunningOutputs;
@@ -292,7 +293,8 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
         Call.ofRecord(check.forMachines(), given -> parts().check().answer(given)),
         Call.ofRecord(upload.mutating("store the file"), given -> fileCalls().upload(given)),
         Call.ofRecord(
-            CallSignature.of("file.read", id, offset, Argument.number("length")),
+            CallSignature.of(
+                "file.read", id, offset, Argument.number("length"), Argument.flag(FileRead.BINARY)),
             given -> fileCalls().read(given)),
         Call.ofRecord(
             CallSignature.of("file.forget", id).mutating("delete the fetched copy"),

@@ -89,7 +89,7 @@ public final class FileCalls {
       long wanted = arguments.number("length", READ_CHUNK_BYTES, 0, TransferMessage.FILE_BYTES_MAX);
       int length = (int) Math.min(Math.min(wanted, READ_CHUNK_BYTES), file.size() - offset);
       byte[] bytes = file.read(offset, length).lend();
-      return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
+      return FileRead.of(file.size(), bytes, arguments.flag(FileRead.BINARY));
     }
   }
 

@@ -35,9 +35,9 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import io.echofield.swarmkit.tools.show.TimeText;
+import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -419,12 +419,20 @@ final class Fetch implements AutoCloseable {
     return shown.isEmpty() ? List.of() : List.of(shown.replaceFirst("\n\\z", ""));
   }
 
+  /** Reads at most {@code length} bytes of a fetched file. */
+  FileRead read(String id, long offset, long length) {
+    return call(
+            "file.read",
+            Map.of("id", id, "offset", offset, "length", length, FileRead.BINARY, true))
+        .as(FileRead.class);
+  }
+
   /** Copies a fetched file out of the node, and returns its size. */
   long copy(String id, OutputStream out) throws IOException {
     long offset = 0;
     while (true) {
-      FileRead piece = call("file.read", Map.of("id", id, "offset", offset)).as(FileRead.class);
-      byte[] bytes = Base64.getDecoder().decode(piece.bytes());
+      FileRead piece = read(id, offset, TransferMessage.FILE_BYTES_MAX);
+      byte[] bytes = piece.piece();
       out.write(bytes);
       offset += bytes.length;
       if (offset >= piece.size()) {

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.transfer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.transfer.answers.FileRead;
 import io.echofield.swarmkit.feature.transfer.answers.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.storage.FolderContents;
 import io.echofield.swarmkit.feature.transfer.storage.FolderPack;
@@ -12,7 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +28,11 @@ final class FetchedPack {
     this.fetch = fetch;
     this.output = output;
     this.index =
-        FolderPack.read(output.id(), output.folder().orElseThrow(), piece(0, 0).size(), this::read);
+        FolderPack.read(
+            output.id(),
+            output.folder().orElseThrow(),
+            fetch.read(output.id(), 0, 0).size(),
+            this::read);
     index.listings().forEach(one -> listingByPath.put(one.path(), one.contents()));
     index.files().forEach(one -> fileByPath.put(one.path(), one));
     index.errors().forEach(one -> errorByPath.put(one.path(), one.reason()));
@@ -91,18 +93,12 @@ final class FetchedPack {
 
   private void copy(long start, long length, OutputStream out) throws IOException {
     for (long done = 0; done < length; ) {
-      byte[] bytes = Base64.getDecoder().decode(piece(start + done, length - done).bytes());
+      byte[] bytes = fetch.read(output.id(), start + done, length - done).piece();
       if (bytes.length == 0) {
         throw new EOFException("the pack was truncated");
       }
       out.write(bytes);
       done += bytes.length;
     }
-  }
-
-  private FileRead piece(long offset, long length) {
-    return fetch
-        .call("file.read", Map.of("id", output.id(), "offset", offset, "length", length))
-        .as(FileRead.class);
   }
 }
