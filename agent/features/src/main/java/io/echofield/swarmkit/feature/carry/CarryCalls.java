@@ -102,7 +102,7 @@ public final class CarryCalls implements AgentCalls {
                   arguments.optionalText("file").orElse("the file"),
                   title.map(name -> "\"" + name + "\"").orElse("an open one")),
           title.isPresent()
-              ? "import it on a member of that swarm"
+              ? "import it on a member of that swarm, which may have the same name"
               : "join it: echofield join CODE");
     }
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));

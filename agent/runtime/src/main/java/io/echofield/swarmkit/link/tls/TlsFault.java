@@ -71,7 +71,9 @@ public record TlsFault(String reason, String next) {
     if (has(e, WrongKeyException.class)) {
       return fault(
           "the " + server + " at " + address + " has a key that does not match this link's pin",
-          "check the address; if the " + server + " was set up again, give the link its new pin");
+          "check the address; if the "
+              + server
+              + " was set up again, give the link its new pin; if the swarm was, join it with --leave");
     }
     if (has(e, CertificateExpiredException.class)
         || has(e, CertificateNotYetValidException.class)) {

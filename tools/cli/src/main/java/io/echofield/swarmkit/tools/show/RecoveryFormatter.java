@@ -64,6 +64,10 @@ public final class RecoveryFormatter {
             admits,
             "This node admits any machine for one hour, or until a missing member is back.",
             "For another hour, repeat this command. To end it: echofield swarm withdraw --all")
+        .addIf(
+            reconnection.flatMap(Reconnection::admitsUnknown).equals(Optional.of(false)),
+            "This node admits only the members that it knows. If \"echofield swarm members\"",
+            "names a rejected one, repeat this command.")
         .addAll(unknownLines(answer.unknown(), admits))
         .addAll(answer.inherited().map(RecoveryFormatter::inheritedLines).orElse(List.of()))
         .addIf(
