@@ -125,6 +125,8 @@ public final class SourceExchange<T> {
 
   /** Returns a report with its order among all others, also those over links. */
   public SourceReport orderForCarrier(SourceReport report) throws IOException {
+    // If the link still works, the base would otherwise show the carrier's report for hours.
+    hasNews |= base.filter(BaseContact::near).isPresent();
     return report.toBuilder().setOrder(counter.forCarrier(report)).build();
   }
 

@@ -22,6 +22,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceExchangeTest implements PieceTransport, ReportRuns {
   private static final Author BASE = new Author(Bytes.ofHex("0000000000bb"));
@@ -124,6 +126,24 @@ class SourceExchangeTest implements PieceTransport, ReportRuns {
     assertThat(sent).hasSize(1);
     pass(3);
     assertThat(sent).hasSize(2);
+  }
+
+  @ParameterizedTest(name = "metered: {0}")
+  @CsvSource({"false, 1", "true, 0"})
+  void aFreeLinkFollowsACarriersReportWithANewerOne(boolean metered, int reports)
+      throws IOException {
+    connect(2, metered);
+    pass(0);
+    exchange.end();
+    sent.clear();
+
+    long carried =
+        exchange.orderForCarrier(SourceReport.getDefaultInstance()).getOrder().getNumber();
+    pass(0);
+
+    assertThat(sent)
+        .hasSize(reports)
+        .allMatch(note -> note.getReport().getLinkOrder().getNumber() > carried);
   }
 
   @Test
