@@ -4,7 +4,9 @@ import static io.echofield.swarmkit.app.TestAgents.ok;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.testing.Needs;
@@ -137,6 +139,25 @@ class StolenBaseIT {
           Map.of("node", left.get("command").toString().replace("echofield swarm remove ", ""));
       assertThat(next.api().call("swarm.remove", advised).isError()).isTrue();
       assertThat(ok(base, "swarm.remove", advised).text("node")).isEqualTo("van");
+    }
+  }
+
+  @Test
+  void aMemberThatHasNoRosterYetDoesNotDissolveItsSwarm() throws Exception {
+    try (Agent base = start("base");
+        Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("alone"))) {
+      ok(base, "swarm.create", Map.of("title", "North Sea"));
+      String file =
+          ok(base, "swarm.invite", Map.of("node", "van", "offline", true)).text("membership");
+      MembershipText whole = MembershipText.parse(file);
+      MembershipText bare =
+          new MembershipText(whole.node(), whole.signer(), whole.swarm(), whole.cell(), List.of());
+      ok(van, "join", Map.of("membership", bare.text()));
+
+      ApiAnswer plan = ok(van, "swarm.leave", Map.of("dry_run", true));
+
+      assertThat(plan.text("left", "dissolved")).isEqualTo("false");
+      assertThat(plan.text("left", "command")).endsWith(author(van));
     }
   }
 

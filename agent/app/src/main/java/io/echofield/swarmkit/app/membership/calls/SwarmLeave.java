@@ -101,8 +101,10 @@ public final class SwarmLeave {
           "let one of them take over first: echofield swarm backup FILE, then there: echofield"
               + " swarm recover FILE; or, to give up the swarm, type at a terminal, without --yes: echofield swarm leave");
     }
-    if (others.isEmpty()) {
-      boolean dissolved = !node.authority().wasRemoved();
+    // A member that has just joined may know no other yet.
+    boolean dissolved =
+        others.isEmpty() && node.authority().hasKey() && !node.authority().wasRemoved();
+    if (dissolved || node.authority().wasRemoved()) {
       return Optional.of(
           new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved, Optional.empty()));
     }
