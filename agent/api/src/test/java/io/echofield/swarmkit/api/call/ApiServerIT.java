@@ -77,9 +77,10 @@ class ApiServerIT {
     }
   }
 
-  @Test
-  void rawBytesTravelUnchangedBesideTheOtherFieldsInBothDirections() throws IOException {
-    byte[] bytes = new byte[100_000];
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 100_000})
+  void rawBytesTravelUnchangedBesideTheOtherFieldsInBothDirections(int size) throws IOException {
+    byte[] bytes = new byte[size];
     new Random(1).nextBytes(bytes);
     Map<String, Object> sent =
         Map.of(
