@@ -15,6 +15,9 @@ public final class PassphraseOption {
   /** A thief can try passphrases without a rate limit, so a short one protects nothing. */
   private static final int CHARACTERS_MIN = 12;
 
+  /** What Java makes of bytes that are not UTF-8. Another terminal could not repeat them. */
+  private static final int UNDECODABLE = 0xfffd;
+
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
@@ -33,6 +36,14 @@ public final class PassphraseOption {
           Exit.USAGE,
           "the passphrase must have at least " + CHARACTERS_MIN + " characters",
           "choose a longer one, such as five random words");
+    } else if (passphrase.contains("\n")) {
+      throw new Failure(
+          Exit.USAGE, "the passphrase has several lines", "leave only the passphrase in " + file);
+    } else if (passphrase.indexOf(UNDECODABLE) >= 0) {
+      throw new Failure(
+          Exit.USAGE,
+          "the passphrase is not in UTF-8",
+          "use only ASCII characters, or a terminal with UTF-8");
     } else if (!isGiven() && !passphrase.equals(read(globals, "Repeat it: "))) {
       throw new Failure(Exit.USAGE, "the two passphrases differ", "repeat the command");
     }

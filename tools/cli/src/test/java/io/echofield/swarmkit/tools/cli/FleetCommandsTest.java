@@ -379,13 +379,28 @@ class FleetCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"short, short, at least 12", "five gulls on a mast, five gulls on a mist, differ"})
+  @CsvSource({
+    "short, short, at least 12",
+    "five gulls on a mast, five gulls on a mist, differ",
+    "five m\ufffdwen on a mast, five m\ufffdwen on a mast, UTF-8"
+  })
   void aBadPassphraseWritesNoFile(String first, String second, String error) {
     Path file = folder.resolve("recovery");
     agent.atTerminal = true;
     agent.typed = first + "\n" + second + "\n";
     assertThat(agent.run("swarm", "backup", file.toString(), "--passphrase")).isEqualTo(Exit.USAGE);
     assertThat(agent.err()).contains(error);
+    assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void aPassphraseFileWithANoteWritesNoFile() throws IOException {
+    Path file = folder.resolve("recovery");
+    Path words = Files.writeString(folder.resolve("words"), "five gulls on a mast\nfor the base\n");
+
+    assertThat(agent.run("swarm", "backup", file.toString(), "--passphrase-file", words.toString()))
+        .isEqualTo(Exit.USAGE);
+    assertThat(agent.err()).contains("several lines");
     assertThat(file).doesNotExist();
   }
 
