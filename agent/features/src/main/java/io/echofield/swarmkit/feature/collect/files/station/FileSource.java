@@ -314,7 +314,10 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   @Override
-  public Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException {
+  public Optional<Shipment.Packed> pack(Author base, long position, int bytesMax)
+      throws IOException {
+    // A link may have delivered further pieces since the carrier's pass began.
+    long start = Math.max(position, chain.confirmed().getNumber());
     if (folderFault.isPresent() || offers.isHeldBack(start + 1)) {
       return Optional.empty();
     }
