@@ -246,7 +246,7 @@ public final class InboxLink extends RecordingLink {
         for (var each = pollRequests.poll(); each != null; each = pollRequests.poll()) {
           waiting.add(each.answered());
           settleMillisMax = Math.max(settleMillisMax, each.settleMillisMax());
-          media.values().forEach(CarriedMedium::onUserRequest);
+          media.values().forEach(CarriedMedium::checkAgain);
         }
         if (!stopping && pollMedia(userWaiting, settleMillisMax) != State.CONNECTING) {
           answered = waiting.isEmpty() ? answered : latest;

@@ -124,8 +124,8 @@ public final class CarriedMedium {
   }
 
   /** Makes the next poll look at all parcels again, because a user has asked. */
-  public void onUserRequest() {
-    stop.ifPresent(CarrierStop::onUserRequest);
+  public void checkAgain() {
+    stop.ifPresent(CarrierStop::checkAgain);
   }
 
   /** See {@link CarrierStop#awaitSettling}. */

@@ -50,7 +50,7 @@ public final class CarrierStop {
     checkAgain();
   }
 
-  /** Makes both steps due, because the carrier may have changed. */
+  /** Makes both steps due, because the carrier may have changed or a user is waiting. */
   public void checkAgain() {
     newsMillis = clock.getAsLong();
     unloadMillis = newsMillis;
@@ -59,20 +59,13 @@ public final class CarrierStop {
   }
 
   /**
-   * Makes both steps due for a user, who will take the carrier away. It then also gets the data
-   * that a link should send.
-   */
-  public void onUserRequest() {
-    checkAgain();
-    userWaits = true;
-  }
-
-  /**
    * Begins to wait for the files that are settling now, and loads them when they have settled. Each
-   * source limits the wait too.
+   * source limits the wait too. Meanwhile the carrier also gets what a link should take to the
+   * base.
    */
   public void awaitSettling(long millisMax) {
-    onUserRequest();
+    checkAgain();
+    userWaits = true;
     settling = Optional.of(new SettlingWait(clock.getAsLong(), millisMax));
   }
 
@@ -114,6 +107,7 @@ public final class CarrierStop {
     userWaits &=
         unloaded.delay().isPresent()
             || loaded.delay().isPresent()
+            || !loaded.notFitting().isEmpty()
             || settling.filter(SettlingWait::isPending).isPresent();
     return loaded;
   }

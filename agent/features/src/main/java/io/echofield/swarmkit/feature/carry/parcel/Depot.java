@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -97,24 +98,32 @@ public final class Depot {
   }
 
   /**
-   * Returns the shipments that need a carrier, and the data that a link is about to send. A link
-   * that has just broken looks the same, for up to minutes.
+   * Returns the shipments that need a carrier, and the data that a link is about to take to the
+   * base. A link that has just broken looks the same, for up to minutes.
    */
   List<Shipment> waitingOrUnderWay() {
     return waiting(
         shipment ->
-            !shipment.heading().destination().equals(self())
+            isOtherBase(shipment.heading().destination())
                 && (shipment.isContinuous() || shipment.waitingBytes() > 0));
+  }
+
+  private boolean isOtherBase(Author author) {
+    return !author.equals(self())
+        && Optional.ofNullable(facts.members().get(author))
+            .filter(Member::hasAuthority)
+            .isPresent();
+  }
+
+  /** Returns those of some members that need no carrier. */
+  Set<Author> nearAmong(Set<Author> members) {
+    return members.isEmpty() ? members : nearOnes.apply(members);
   }
 
   private List<Shipment> waiting(Predicate<Shipment> goesDespiteLink) {
     List<Shipment> all = allShipments();
-    if (all.isEmpty()) {
-      return all;
-    }
     Set<Author> near =
-        nearOnes.apply(
-            all.stream().map(one -> one.heading().destination()).collect(Collectors.toSet()));
+        nearAmong(all.stream().map(one -> one.heading().destination()).collect(Collectors.toSet()));
     return all.stream()
         .filter(one -> !near.contains(one.heading().destination()) || goesDespiteLink.test(one))
         .toList();

@@ -374,7 +374,7 @@ final class Loader {
     Set<ShipmentKey> present =
         contents.shipments().stream()
             .filter(key -> key.origin().equals(depot.self()) && !currentRanges(key).isEmpty())
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
     Set<ShipmentKey> complete =
         cursors.stream()
             .filter(
@@ -384,6 +384,10 @@ final class Loader {
                             .anyMatch(parcel -> parcel.label().getEnd() == cursor.position))
             .map(cursor -> cursor.key)
             .collect(Collectors.toSet());
+    // The link will probably deliver these, and nothing would end their records.
+    Set<Author> near =
+        depot.nearAmong(present.stream().map(ShipmentKey::destination).collect(Collectors.toSet()));
+    present.removeIf(key -> near.contains(key.destination()));
     depot.records().replace(carrier.vanName(), present, complete);
   }
 }

@@ -85,8 +85,29 @@ class SettlingWaitTest {
     assertThat(waitsAt(WAIT_MILLIS_MAX)).isFalse();
     assertThat(drive.files()).hasSize(1);
 
-    stop.onUserRequest();
+    stop.awaitSettling(WAIT_MILLIS_MAX);
     stop.load();
     assertThat(drive.files()).hasSize(2);
+  }
+
+  @Test
+  void aDriveStaysFullBesideALink() throws IOException {
+    station.near.add(base.author());
+    aFullDriveDoesNotWait();
+    nowMillis = 1_000;
+
+    assertThat(stop.load().notFitting()).hasSize(1);
+  }
+
+  @Test
+  void whatALinkShouldDeliverIsNotShownAsCarried() throws IOException {
+    aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive();
+
+    assertThat(station.depot().records().of(base.author(), "test/pictures")).isEmpty();
+
+    station.near.clear();
+    stop.checkAgain();
+    stop.load();
+    assertThat(station.depot().records().of(base.author(), "test/pictures")).hasSize(1);
   }
 }
