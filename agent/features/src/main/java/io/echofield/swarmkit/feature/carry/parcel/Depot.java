@@ -104,15 +104,15 @@ public final class Depot {
   List<Shipment> waitingOrUnderWay() {
     return waiting(
         shipment ->
-            isOtherBase(shipment.heading().destination())
+            !shipment.heading().destination().equals(self())
+                && isBase(shipment.heading().destination())
                 && (shipment.isContinuous() || shipment.waitingBytes() > 0));
   }
 
-  private boolean isOtherBase(Author author) {
-    return !author.equals(self())
-        && Optional.ofNullable(facts.members().get(author))
-            .filter(Member::hasAuthority)
-            .isPresent();
+  boolean isBase(Author author) {
+    return Optional.ofNullable(facts.members().get(author))
+        .filter(Member::hasAuthority)
+        .isPresent();
   }
 
   /** Returns those of some members that need no carrier. */

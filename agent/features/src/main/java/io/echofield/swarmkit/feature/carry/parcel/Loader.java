@@ -130,9 +130,7 @@ final class Loader {
   }
 
   private long reserveForStations() throws IOException {
-    if (Optional.ofNullable(depot.facts().members().get(depot.self()))
-        .filter(Member::hasAuthority)
-        .isEmpty()) {
+    if (!depot.isBase(depot.self())) {
       return 0;
     }
     long own =
