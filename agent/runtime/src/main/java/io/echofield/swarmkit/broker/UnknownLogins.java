@@ -2,8 +2,10 @@ package io.echofield.swarmkit.broker;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Remembers the machines that logged in like members, but were not in the roster. Thread-safe. */
@@ -21,12 +23,14 @@ public final class UnknownLogins {
   private final Map<String, Boolean> admittedNames = BoundedMap.lru(NAMES_MAX);
 
   @GuardedBy("this")
-  private boolean hasNewAdmission;
+  private final Set<String> unstoredNames = Collections.newSetFromMap(BoundedMap.lru(NAMES_MAX));
 
   public synchronized void add(String name, boolean admitted) {
     if (admitted) {
       rejectedNanosByName.remove(name);
-      hasNewAdmission |= admittedNames.put(name, true) == null;
+      if (admittedNames.put(name, true) == null) {
+        unstoredNames.add(name);
+      }
     } else {
       rejectedNanosByName.put(name, System.nanoTime());
     }
@@ -43,10 +47,12 @@ public final class UnknownLogins {
     return List.copyOf(admittedNames.keySet());
   }
 
-  /** Returns whether a further name was admitted since the last call. */
-  public synchronized boolean pollNewAdmission() {
-    boolean result = hasNewAdmission;
-    hasNewAdmission = false;
-    return result;
+  /** Returns the admitted names that {@link #markStored} has not been called for. */
+  public synchronized List<String> unstored() {
+    return List.copyOf(unstoredNames);
+  }
+
+  public synchronized void markStored(List<String> names) {
+    names.forEach(unstoredNames::remove);
   }
 }

@@ -106,12 +106,14 @@ public record TakeoverWindow(Path keys, long beginMillis, Set<String> present) {
     return read(keys).beginMillis == beginMillis;
   }
 
-  /** Stores the names that a broker or hub has admitted. A failure is only logged. */
+  /** Stores the names that a broker or hub has admitted. After a failure, the next call retries. */
   public void recordAdmitted(UnknownLogins logins) {
+    List<String> names = logins.unstored();
     try {
-      if (logins.pollNewAdmission() && Files.exists(keys.resolve(FILE_NAME))) {
-        LineSet.add(keys.resolve(ADMITTED_FILE_NAME), logins.admitted());
+      if (!names.isEmpty() && Files.exists(keys.resolve(FILE_NAME))) {
+        LineSet.add(keys.resolve(ADMITTED_FILE_NAME), names);
       }
+      logins.markStored(names);
     } catch (IOException e) {
       LOG.debug("takeover admitted=not-stored reason=\"{}\"", FileErrors.of(e));
     }

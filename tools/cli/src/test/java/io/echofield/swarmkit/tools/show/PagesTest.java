@@ -541,4 +541,17 @@ class PagesTest {
         .contains("Correct that before you remove")
         .doesNotContain("reconnect");
   }
+
+  @Test
+  void aTakeoverThatAdmitsNobodyNewSaysHowToLetAMemberIn() {
+    AnswerFields answer = new AnswerFields(Map.of("admits_unknown", false));
+
+    assertThat(
+            String.join(
+                " ",
+                RecoveryFormatter.formatRecovered(
+                    answer.as(SwarmRecovered.class), Optional.empty())))
+        .contains("admits only the members that it knows", "repeat this command")
+        .doesNotContain("admits any machine");
+  }
 }
