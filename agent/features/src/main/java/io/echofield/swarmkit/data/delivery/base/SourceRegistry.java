@@ -264,6 +264,9 @@ public final class SourceRegistry {
       return false;
     }
     KnownSource.Builder known = edit(key);
+    if (known.hasSummary() && !known.hasCarried()) {
+      known.getCarriedBuilder().setDataOnly(true);
+    }
     known.getCarriedBuilder().setStation(ProtoBytes.proto(station.bytes())).setAwaitsReceipt(true);
     put(known.build());
     return true;

@@ -67,6 +67,7 @@ public final class SourceList {
     for (PeerView station : stations) {
       if (station.state().isReachable()) {
         present.add(station.label());
+        sources.replaceAll((key, source) -> preferringLink(source, station));
       }
       if (station.isCarried() && station.peer().orElseThrow().reportLagMillis() > FRESH_MILLIS) {
         sources.replaceAll((key, source) -> datedByVisit(source, station));
@@ -106,6 +107,13 @@ public final class SourceList {
     return Stream.concat(reported.stream(), missing.stream().map(SourceRow::notReported))
         .sorted(ORDER)
         .toList();
+  }
+
+  /** A drive also takes data that a working link delivers, whose report is then still valid. */
+  private static KnownSource preferringLink(KnownSource source, PeerView reachable) {
+    return source.getCarried().getDataOnly() && source.getStation().equals(reachable.label())
+        ? source.toBuilder().clearCarried().build()
+        : source;
   }
 
   /**

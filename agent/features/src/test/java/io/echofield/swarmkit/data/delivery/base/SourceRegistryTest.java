@@ -58,6 +58,18 @@ class SourceRegistryTest {
   }
 
   @Test
+  void carriedDataIsToldApartFromACarriedReport() {
+    Author station = loadedAt(0).origin();
+    assertThat(registry.recordReport(KEY, lost(0).build(), /* isFresh= */ true)).isTrue();
+    registry.oweReceipt(KEY, station);
+    assertThat(registry.get(KEY).getCarried().getDataOnly()).isTrue();
+
+    carry(lost(0), 1);
+    registry.oweReceipt(KEY, station);
+    assertThat(registry.get(KEY).getCarried().getDataOnly()).isFalse();
+  }
+
+  @Test
   void foundFilesCountOnceAndOutlastTheirList() {
     carry(lost(3), 1);
     registry.recordFound(KEY, Set.of(0L, 1L, 77L));

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -149,6 +150,26 @@ class CollectStatusTest {
     SourceRow row = SourceList.of(base(NOW, carried), List.of(), name -> List.of()).get(0);
     assertThat(row.text()).isEqualTo("waits for a carrier");
     assertThat(row.asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void dataFromADriveDoesNotOutdateTheReportOfAWorkingLink() {
+    KnownSource.Builder doubled =
+        report("a")
+            .setSummary(SourceSummary.getDefaultInstance())
+            .setReported(NOW - HOUR)
+            .setCarried(CarriedContact.newBuilder().setDataOnly(true));
+    Function<PeerState, Optional<String>> asOf =
+        state ->
+            SourceList.of(
+                    base(NOW, doubled),
+                    List.of(new PeerView("a", state, "", NOW, Optional.empty(), Optional.empty())),
+                    any -> List.of())
+                .get(0)
+                .asOf();
+
+    assertThat(asOf.apply(PeerState.OK)).isEmpty();
+    assertThat(asOf.apply(PeerState.OFFLINE)).contains(Documents.time(NOW - HOUR));
   }
 
   @Test
