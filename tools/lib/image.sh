@@ -3,7 +3,7 @@
 
 # What jdeps finds in the jars, and what they load by name. java.desktop has java.beans, which the broker needs.
 IMAGE_MODULES=java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.sasl,java.sql,java.xml
-IMAGE_MODULES+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
+IMAGE_MODULES+=,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
 
 # What the launcher and the agent call, and what simple scripts expect.
 IMAGE_PROGRAMS=(sh bash basename cat chmod cp cut date df dirname du echo env false find flock grep gzip head id ln ls mkdir mktemp mv
@@ -31,7 +31,7 @@ image_programs() {
 
 # image_system TREE: Java, the programs, their libraries, and for scanners and lawyers the Debian packages that they are from.
 image_system() {
-  local tree=$1 modules=$IMAGE_MODULES jdk file package files=()
+  local tree=$1 modules=$IMAGE_MODULES jdk file package files=() nss
   jdk=$(image_jdk)
   mkdir -p "$tree"/{etc,opt,usr/{bin,lib,lib64},var/lib/dpkg/status.d}
   for file in bin lib lib64; do ln -s "usr/$file" "$tree/$file"; done
@@ -44,10 +44,15 @@ image_system() {
     files+=("$(PATH=/usr/bin:/bin type -P "$file")")
   done
   image_programs "$tree/usr/bin" "${files[@]}"
+  # Java and NSS load these by name, for large files. Without them, an agent only needs more CPU time.
+  mapfile -t nss < <(dpkg-query -L "libnss3:$(dpkg --print-architecture)" 2>/dev/null | grep -E '/lib(nss3|softokn3|freebl(priv)?3)\.so$')
   while read -r file; do
     files+=("$file")
     install -D "$file" "$tree/usr${file#/usr}"
-  done < <(ldd "$tree"/usr/bin/* "$tree"/opt/java/lib/{,server/}*.so | grep -oP '(?<=\s)/(usr/)?lib\S+' | sort -u)
+  done < <({
+    ldd "$tree"/usr/bin/* "$tree"/opt/java/lib/{,server/}*.so "${nss[@]}"
+    printf ' %s\n' "${nss[@]}"
+  } | grep -oP '(?<=\s)/(usr/)?lib\S+' | sort -u)
   cp -r /usr/lib/locale/C.utf8 --parents "$tree"
   # Java has its own time zones; scripts need these.
   if [[ -d /usr/share/zoneinfo ]]; then

@@ -56,6 +56,9 @@ final class ContainerStory {
       awaitAlive(base);
       assertThat(base.getLogs()).contains("base-sea is running");
       assertThat(type(base, "id -u")).isEqualTo("10001");
+      assertThat(type(base, "java --list-modules; ls /usr/lib/*/libnss3.so"))
+          .as("what large files need")
+          .contains("jdk.crypto.cryptoki", "libnss3.so");
       type(base, "echofield swarm create Sea --encrypt");
       String line = type(base, "echofield swarm invite van") + " --label site=north";
 
