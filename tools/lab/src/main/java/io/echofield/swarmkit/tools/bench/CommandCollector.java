@@ -103,7 +103,8 @@ final class CommandCollector implements Collector {
         pair.base().cpuNanos() + pair.base().brokerCpuNanos() + endedChildrenNanos());
   }
 
-  private static long endedChildrenNanos() throws IOException {
+  /** Returns the CPU time of all commands that this process has waited for. */
+  static long endedChildrenNanos() throws IOException {
     String stat = Files.readString(Path.of("/proc/self/stat"));
     String[] fields = stat.substring(stat.lastIndexOf(") ") + 2).split(" ", -1);
     return TICK_NANOS

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -32,24 +33,46 @@ final class Journey implements AutoCloseable {
   private final Path folder;
   private final Build build;
   private final Map<String, FieldMachine> machines = new LinkedHashMap<>();
+  private Optional<Path> drive = Optional.empty();
 
   Journey(Path folder, Build build) {
     this.folder = folder;
     this.build = build;
   }
 
-  /** Sets up base and station, and starts them. The station collects the files. */
-  void start(FileBatch files) throws IOException, InterruptedException {
-    Path camera = Files.createDirectory(folder.resolve("camera"));
-    files.write(camera);
+  /** Sets up base and station, and starts them. The station collects its {@link #camera}. */
+  void start() throws IOException, InterruptedException {
+    Path camera = Files.createDirectories(camera());
     add(BASE, "collected: {folder: '%s'}".formatted(folder.resolve("collected")));
     add(STATION, "collect: [{folder: '%s', settle: 1s}]".formatted(camera));
     type(BASE, "swarm", "create", "North Sea", "--encrypt", "--yes");
     String key = folder.resolve("station.key").toString();
     type(BASE, "swarm", "invite", STATION, "--offline", "--file", key);
-    type(STATION, "join", key, "--accept", "nearby");
+    type(STATION, "join", key, "--accept", "nearby,files=" + Files.createDirectory(stationFiles()));
     startAgent(BASE);
     startAgent(STATION);
+  }
+
+  Path camera() {
+    return folder.resolve("camera");
+  }
+
+  /** Returns the station's folder for {@code file put} and {@code file get}. */
+  Path stationFiles() {
+    return folder.resolve("files");
+  }
+
+  /** Takes the drive to a machine, and waits until that has finished with it. */
+  void plugDriveInto(String name) throws IOException, InterruptedException {
+    Path mountPoint = folder.resolve("drive-on-" + name);
+    if (drive.isEmpty()) {
+      Files.createDirectories(mountPoint.resolve("echofield"));
+    } else {
+      Files.move(drive.get(), mountPoint);
+    }
+    drive = Optional.of(mountPoint);
+    type(name, "sync", "inbox", mountPoint.toString());
+    type(name, "sync", "inbox", "--wait");
   }
 
   /** Lets a van join at the base and drive off. Returns its cable to the base. */
@@ -100,6 +123,13 @@ final class Journey implements AutoCloseable {
   /** Runs a command of EchoField on a machine. */
   void type(String name, String... words) throws IOException, InterruptedException {
     machine(name).run(command(name, words));
+  }
+
+  /** Runs a command on the base that may exit with 2, because the station is away. */
+  void order(String... words) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\" || [ $? = 2 ]", "sh"));
+    command.addAll(command(BASE, words));
+    machine(BASE).run(command);
   }
 
   private List<String> command(String name, String... words) {

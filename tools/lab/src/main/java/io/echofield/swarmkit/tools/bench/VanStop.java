@@ -79,7 +79,8 @@ final class VanStop implements Benchmark {
       Path home, Build build, FileBatch files, int megabits, int seconds)
       throws IOException, InterruptedException {
     try (Journey journey = new Journey(home, build)) {
-      journey.start(files);
+      files.write(journey.camera());
+      journey.start();
       FieldMachine.Cable unused = journey.sendVan(megabits);
       plugIn(journey.fieldCable(megabits), seconds);
       return List.of(new Measurement(TAKEN, journey.bytesOnVan() / 1e6));
