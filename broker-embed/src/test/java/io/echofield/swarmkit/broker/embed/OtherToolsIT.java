@@ -81,7 +81,7 @@ class OtherToolsIT {
             bridge_cafile %s
             remote_username bridge
             remote_password %s
-            topic swarm/# in 1
+            topic swarm/# in 0
             topic site/# out 1
             """,
                 port,
