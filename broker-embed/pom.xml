@@ -12,10 +12,6 @@
   <artifactId>echofield-broker-embed</artifactId>
   <name>EchoField embedded broker</name>
 
-  <properties>
-    <it.required>true</it.required>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>
