@@ -45,21 +45,25 @@
 
     <!-- libraries -->
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- Guice 7 breaks the embedded broker. -->
     <guice.version>6.0.0</guice.version>
     <paho.version>1.2.5</paho.version>
     <jmdns.version>3.6.5</jmdns.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <mapdb.version>3.1.0</mapdb.version>
     <lz4.version>1.17.1</lz4.version>
+    <!-- MapDB accepts only Kotlin 1.9, and Eclipse Collections up to 10. -->
     <kotlin.version>1.9.25</kotlin.version>
     <jetbrains-annotations.version>13.0</jetbrains-annotations.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jackson.version>2.23.1</jackson.version>
+    <!-- HiveMQ is built for Netty 4.1. -->
     <netty.version>4.1.142.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
+    <!-- Patch releases only: broker-embed uses HiveMQ's internal classes. -->
     <hivemq.version>2025.5</hivemq.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -73,6 +77,7 @@
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
 
     <!-- tests -->
+    <!-- JUnit 6 has another parser for @CsvSource, which some 200 test classes use. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
@@ -81,7 +86,7 @@
     <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
 
-    <!-- A module in which no test ran is a failure. Modules with integration tests say true for these, too. -->
+    <!-- A module in which no test ran is a failure. Modules whose ITs run in "mvn verify" set both to true. -->
     <tests.required>true</tests.required>
     <it.required>false</it.required>
     <!-- JVMs for a module's unit tests. Few, because each must warm up; modules that the build waits for say 1C. -->
@@ -90,7 +95,8 @@
     <tests.excluded>system,long</tests.excluded>
 
     <!-- build -->
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
+    <!-- Later versions of these two need Java 21. -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -382,37 +388,38 @@
   </dependencyManagement>
 
   <build>
+    <!-- Later versions of build-helper, enforcer, failsafe, flatten, license and surefire need Maven 3.9. -->
     <pluginManagement>
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -443,17 +450,17 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -463,7 +470,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
@@ -476,7 +483,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
           <configuration>
             <failIfNoTests>${tests.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -495,7 +502,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
           <configuration>
             <failIfNoTests>${it.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -523,7 +530,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -540,7 +547,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.7.0</version>
           <executions>
             <execution>
               <id>rules</id>
