@@ -42,13 +42,14 @@ import org.objectweb.asm.tree.MethodNode;
 final class LibraryPacker {
   /**
    * Jars that are not compressed, so that the package's xz can compress across their classes. Each
-   * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
+   * megabyte that this saves in the package costs about 2.5 MB of disk.
    */
   private static final String UNCOMPRESSED =
-      "{elsa,guava,guice,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
+      "{elsa,guava,guice,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,"
+          + "org.eclipse.paho.*,snakeyaml}-*";
 
-  /** Other large jars, which only lose what {@link #parse} drops. */
-  private static final String COMPRESSED = "{jackson-core,protobuf-java}-*";
+  /** A jar that would cost more disk than those. It only loses what {@link #parse} drops. */
+  private static final String COMPRESSED = "protobuf-java-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
