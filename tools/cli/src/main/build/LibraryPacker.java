@@ -38,6 +38,12 @@ import org.objectweb.asm.tree.MethodNode;
  * Rewrites jars in the distribution's {@code lib/}, so that the package is small and commands start
  * quickly. Maven runs this source file with that folder as its argument. The same jars always give
  * the same bytes. {@code PackedLibrariesIT} tests the result.
+ *
+ * <p>Maven Shade cannot replace this. Its {@code minimizeJar} removes only whole classes, while
+ * this also removes the unused methods of Eclipse Collections, and with them the classes that only
+ * they name. Shade also has no option to drop debug information, to raise the version of class
+ * files or to leave a jar uncompressed. And it merges libraries into one jar, but the packages list
+ * the licence of each jar.
  */
 final class LibraryPacker {
   /**
