@@ -112,10 +112,12 @@ public final class SourceRegistry {
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
     ReportOrder order = report.hasOrder() ? report.getOrder() : report.getLinkOrder();
-    if (order.getRunsCount() > 0 && !ReportOrders.precedes(order, known.getOrder())) {
+    // A link can be slower than a carrier. Its lower count then shows no restore.
+    boolean isOvertaken = ReportOrders.precedes(order, known.getOrder());
+    if (order.getRunsCount() > 0 && !isOvertaken) {
       known.setOrder(order);
     }
-    followLosses(known, get(key), report, isFresh);
+    followLosses(known, get(key), report, isFresh && !isOvertaken);
     put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
   }

@@ -150,6 +150,18 @@ class SourceRegistryTest {
   }
 
   @Test
+  void linkReportsThatACarrierHasOvertakenAddNoLoss() {
+    carry(lost(2).setOrder(order(2, 7)), 20);
+    SourceReport late = lost(1).setLinkOrder(order(1, 7)).build();
+    assertThat(registry.recordReport(KEY, late, true)).isTrue();
+    assertThat(registry.recordReport(KEY, late, true)).isTrue();
+    assertThat(toldFiles()).isEqualTo(2);
+
+    carry(lost(3).setOrder(order(4, 7)), 30);
+    assertThat(toldFiles()).isEqualTo(3);
+  }
+
+  @Test
   void aLateReportFromBeforeAnUpgradeLeavesTheOrderOfTheOthers() {
     carry(lost(2).setOrder(order(2, 7)), 20);
 

@@ -259,6 +259,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(2_800_415);
   }
 
+  @Test
+  void overtakenLinkReportsWithALowerCountAddNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(3_500_062);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
