@@ -91,9 +91,11 @@ final class Rewinder {
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
     countSkipped(receipt, own);
-    if (branch.isEmpty() && position.getNumber() > own) {
-      wasOvertaken = true;
-      losses.onUnknownPieces(own + 1, position.getNumber(), files.clock().getAsLong());
+    if (branch.isEmpty() && isForeign) {
+      wasOvertaken |= position.getNumber() > own;
+      // If the receiver is not ahead, only its last piece is certainly unknown.
+      long first = Math.min(own + 1, position.getNumber());
+      losses.onUnknownPieces(first, position.getNumber(), files.clock().getAsLong());
     }
   }
 

@@ -76,6 +76,22 @@ class ForgottenDeliveriesTest extends SourceStory {
   }
 
   @Test
+  void aStationAlsoLearnsThemFromABaseWhoseNumberIsNotAhead() {
+    Runnable withMorePieces = sim.state.backUp();
+    sim.restoreBase(sim.collected::erase);
+    reconnect();
+    deliver("d");
+    sim.remove("d");
+    sim.station.stop(false);
+    withMorePieces.run();
+    reconnect();
+
+    sim.replaceBase();
+    reconnect();
+    assertThat(lossesOnBase()).anyMatch(loss -> loss.endsWith("..5"));
+  }
+
+  @Test
   void newPicturesWithTheSameNumbersEndNoLoss() {
     restoreStation(true);
     sim.restoreBase(sim.collected::erase);
