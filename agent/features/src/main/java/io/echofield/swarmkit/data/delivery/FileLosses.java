@@ -47,8 +47,11 @@ public final class FileLosses {
             later ->
                 isSameCount(later, earlier)
                     && later.getFiles() >= earlier.getFiles()
-                    && later.getEarliest() <= earlier.getEarliest()
-                    && later.getLatest() >= earlier.getLatest());
+                    && coversPeriod(later, earlier));
+  }
+
+  public static boolean coversPeriod(FileLoss outer, FileLoss inner) {
+    return outer.getEarliest() <= inner.getEarliest() && outer.getLatest() >= inner.getLatest();
   }
 
   /** Whether two losses of one cause may have files in common. */

@@ -83,18 +83,26 @@ public final class ToldLosses {
 
   /**
    * Adds the files by which the receiver's own count exceeds that of the source for their period.
-   * If both have counted and they differ, neither is certain.
+   * If both have counted and they differ, neither is certain. Even a lower count may include files
+   * that the source has forgotten, so its period always applies.
    */
   private static void addUnreturned(List<CountedLoss> losses, FileLoss unreturned) {
-    long counted =
+    List<CountedLoss> ofPeriod =
         losses.stream()
+            .filter(told -> !isDeleted(told.getLoss()) && told.getLoss().getFiles() > 0)
+            .filter(told -> FileLosses.sharePeriod(told.getLoss(), unreturned))
+            .toList();
+    FileLoss counted =
+        ofPeriod.stream()
             .map(CountedLoss::getLoss)
-            .filter(loss -> !isDeleted(loss) && FileLosses.sharePeriod(loss, unreturned))
-            .mapToLong(FileLoss::getFiles)
-            .sum();
-    if (unreturned.getFiles() > counted) {
-      CountedLoss rest = withFiles(unreturned, unreturned.getFiles() - counted);
-      losses.add(counted > 0 ? asEstimate(rest) : rest);
+            .reduce(FileLoss.getDefaultInstance(), FileLosses::sum);
+    if (unreturned.getFiles() > counted.getFiles()) {
+      CountedLoss rest = withFiles(unreturned, unreturned.getFiles() - counted.getFiles());
+      losses.add(counted.getFiles() > 0 ? asEstimate(rest) : rest);
+    } else if (unreturned.getFiles() > 0 && !FileLosses.coversPeriod(counted, unreturned)) {
+      CountedLoss told = ofPeriod.get(0);
+      FileLoss both = FileLosses.sum(unreturned, told.getLoss());
+      losses.set(losses.indexOf(told), asEstimate(withFiles(both, told.getLoss().getFiles())));
     }
   }
 

@@ -11,12 +11,14 @@ import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry.Recency;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.CountedLoss;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.Unreturned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -285,6 +287,26 @@ class SourceRegistryTest {
     return ToldLosses.of(registry.get(KEY)).stream()
         .mapToLong(told -> told.getLoss().getFiles())
         .sum();
+  }
+
+  @Test
+  void thePeriodIncludesTheReceiversOwnCountEvenIfThatIsLower() {
+    SourceReport.Builder report = restored(7, 5);
+    report.getSummaryBuilder().getLossesBuilder(0).setEarliest(10).setLatest(20);
+    carry(report, 1);
+    FileLoss.Builder own =
+        FileLoss.newBuilder().setCause(FileLoss.Cause.FORMER_DISK).setFiles(2).setEarliest(15);
+
+    registry.recordUnreturned(KEY, Unreturned.newBuilder().setLoss(own.setLatest(20)).build());
+    assertThat(ToldLosses.of(registry.get(KEY)))
+        .extracting(CountedLoss::getLoss)
+        .containsExactly(report.getSummary().getLosses(0));
+
+    registry.recordUnreturned(KEY, Unreturned.newBuilder().setLoss(own.setLatest(30)).build());
+    assertThat(ToldLosses.of(registry.get(KEY)))
+        .extracting(CountedLoss::getLoss)
+        .containsExactly(
+            report.getSummary().getLosses(0).toBuilder().setLatest(30).setEstimated(true).build());
   }
 
   @Test

@@ -264,6 +264,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(3_500_062);
   }
 
+  @Test
+  void thePeriodIncludesWhatAStationDeliveredAfterItsBackup() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(3_500_246);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
