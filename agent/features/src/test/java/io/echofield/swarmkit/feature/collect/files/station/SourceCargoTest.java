@@ -67,6 +67,28 @@ class SourceCargoTest {
   }
 
   @Test
+  void packingSkipsThePiecesThatALinkHasJustDelivered() throws IOException {
+    station.write("a", sim.randomBytes(100));
+    sim.pass(60);
+    Shipment shipment = station.self.cargoes.get(0).shipments().get(0);
+    station.linkUp = true;
+    station.step();
+    for (int note = 0; note < 20; note++) {
+      sim.link.deliverNext();
+    }
+    assertThat(station.stream.chain().confirmed().getNumber()).isOne();
+    station.linkUp = false;
+    station.write("b", sim.randomBytes(100));
+    sim.pass(60);
+
+    Shipment.Packed packed = shipment.pack(0, 1 << 20).orElseThrow();
+
+    assertThat(packed.start()).isOne();
+    assertThat(packed.end()).isEqualTo(2);
+    assertThat(positionOf(packed).getNumber()).isEqualTo(2);
+  }
+
+  @Test
   void twoVansAndAReplayDeliverOnce() throws IOException {
     station.write("a", sim.randomBytes(5_000));
     sim.drive(van, station);
