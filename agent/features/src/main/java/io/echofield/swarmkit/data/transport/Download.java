@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.transport;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.data.io.FileFailures;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.TransferRouter.NextHop;
@@ -51,6 +52,10 @@ public abstract class Download {
 
   private static final int CARRIED_STEP_BYTES = 128 * 1_024;
 
+  // Pauses after which a refusal of this node is sent again. They double, because each costs money.
+  private static final long REMINDER_MILLIS_MIN = 10_000;
+  private static final long REMINDER_MILLIS_MAX = 6 * 3_600_000;
+
   private static final String CHANGED = "the file changed during the transfer; try again";
 
   /** How a download ended; {@code text} is the result, or the reason for the failure. */
@@ -77,6 +82,8 @@ public abstract class Download {
   private boolean hasRequested;
   private boolean asksAhead;
   private Optional<Refusal> ownRefusal = Optional.empty();
+  private long ownRefusalMillis;
+  private long reminderMillis;
   private Optional<Refusal> refusal = Optional.empty();
   private long firstRefusalMillis;
   private long retryMillis;
@@ -411,9 +418,17 @@ public abstract class Download {
   final boolean isRefused(NextHop nextHop, long nowMillis) {
     Optional<Refusal> previous = ownRefusal;
     ownRefusal = router.checkCost(nextHop, newRequest(id.isEmpty() ? 0 : 1, nextHop));
-    if (ownRefusal.isPresent() && !ownRefusal.equals(previous)) {
-      // Send the refusal to the source, which shows it to its operator.
+    if (!ownRefusal.equals(previous)) {
+      ownRefusalMillis = nowMillis;
+      reminderMillis = nowMillis;
+    }
+    if (ownRefusal.isPresent() && nowMillis >= reminderMillis) {
+      // The source shows the refusal to its operator. It may miss one, or forget it in a restart.
       router.send(Optional.of(nextHop), toSource(ownRefusal.get()));
+      reminderMillis =
+          nowMillis
+              + Backoff.afterWaiting(
+                  nowMillis - ownRefusalMillis, 1, REMINDER_MILLIS_MIN, REMINDER_MILLIS_MAX);
     }
     return ownRefusal.isPresent()
         || (nextHop.slow() && avoidsSlowLines())

@@ -22,6 +22,8 @@ import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.wire.FrameKeys;
+import io.echofield.swarmkit.wire.TransferWire;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +97,11 @@ public record TestNode(Path dataDir, Signer signer) implements FeatureContext {
 
   public TransferRouter router() {
     return new TransferRouter(
-        signer.author(), name(), this::driver, null, link -> Optional.empty());
+        signer.author(),
+        name(),
+        this::driver,
+        new TransferWire(() -> FrameKeys.of(random(1, 32))),
+        link -> Optional.empty());
   }
 
   @Override

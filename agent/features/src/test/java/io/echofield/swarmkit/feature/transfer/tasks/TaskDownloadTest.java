@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.Download;
@@ -20,6 +23,12 @@ import io.echofield.swarmkit.feature.transfer.output.OutputTexts;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
 import io.echofield.swarmkit.feature.transfer.storage.StoredPuts;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkEvents;
+import io.echofield.swarmkit.link.LinkHello;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
+import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.TransferMessage;
@@ -78,6 +87,7 @@ class TaskDownloadTest {
   private final Set<StreamId> refused = new HashSet<>();
   private UnaryOperator<Bytes> damage = bytes -> bytes;
   private int roundTripMillis = 50;
+  private Optional<Link> link = Optional.empty();
   private boolean slow;
   private int jitterMillis;
   private int lossPercent;
@@ -115,7 +125,7 @@ class TaskDownloadTest {
   private Optional<TransferRouter.NextHop> routeTo(Author source) {
     return away.contains(source)
         ? Optional.empty()
-        : Optional.of(new TransferRouter.NextHop(Optional.empty(), node.name(), slow));
+        : Optional.of(new TransferRouter.NextHop(link, node.name(), slow));
   }
 
   @AfterEach
@@ -203,6 +213,51 @@ class TaskDownloadTest {
 
   private void assertStored(String name, Bytes content) {
     assertThat(maps.resolve(name)).hasBinaryContent(content.toArray());
+  }
+
+  @Test
+  void aRefusalForCostIsRepeatedEverMoreRarely() throws IOException {
+    MeteredLink metered = new MeteredLink();
+    link = Optional.of(metered);
+    put(1, BASE, "maps.tar", TestNode.random(1, 200_000));
+
+    runUntil(() -> now > 3_600_000);
+
+    assertThat(metered.sentMillis).hasSizeBetween(5, 12).anyMatch(millis -> millis > 1_800_000);
+  }
+
+  private final class MeteredLink extends RecordingLink {
+    private final List<Long> sentMillis = new ArrayList<>();
+
+    MeteredLink() {
+      super(new LinkStatusRecorder(new LinkName("lte"), "mqtt", "mqtts://base"));
+    }
+
+    @Override
+    public LinkLimits limits() {
+      return new LinkLimits(LinkLimits.LAN_FRAME_BYTES, true, LinkLimits.LAN_FRAME_BYTES)
+          .asMetered();
+    }
+
+    @Override
+    public boolean offerPacket(NodeId to, Bytes packet) {
+      return sentMillis.add(now);
+    }
+
+    @Override
+    public void start(LinkHello hello, LinkEvents events) {
+      // Nothing arrives.
+    }
+
+    @Override
+    public boolean offer(Outgoing outgoing) {
+      return false;
+    }
+
+    @Override
+    public void stop(long graceMillis) {
+      // It has no thread.
+    }
   }
 
   @Test
