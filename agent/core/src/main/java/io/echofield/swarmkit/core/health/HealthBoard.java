@@ -255,9 +255,14 @@ public final class HealthBoard {
             && (fromFeed
                 ? now.peer().session() == update.session() && !isOutdated(update, now.peer())
                 : now.via().isPresent() && !now.peer().hasNewerStampThan(update));
+    // A gateway that has restarted knows only a stored report, which is older than its last relay.
+    boolean isFromRoute = now != null && !fromFeed && now.via().equals(Optional.of(via));
     // Only the feed may mark a peer known through the feed as suspect, because the feed would not
     // correct another member's mistake.
-    if (suspect && same && now.suspectSince().isEmpty() && (fromFeed || !now.viaFeed())) {
+    if (suspect
+        && (same || isFromRoute)
+        && now.suspectSince().isEmpty()
+        && (fromFeed || !now.viaFeed())) {
       // A relayed report may be days old. In that case, date the loss from the report, not from
       // now.
       long lastSeen = now.peer().lastSeenWallMillis();

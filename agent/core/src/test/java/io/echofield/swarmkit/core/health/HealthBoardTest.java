@@ -58,6 +58,22 @@ class HealthBoardTest {
   }
 
   @Test
+  @Shows("X-45")
+  void aRestartedGatewayEndsItsRouteWithAnOlderReport() {
+    offer(1, 1, 1, T, HealthState.OK);
+    offer(2, 1, 1, T, HealthState.OK);
+    Peer stored = peer(3, 1, 1, T - 1_000, Optional.of(report(HealthState.OK)));
+    board.offerRelayed(
+        peer(3, 1, 2, T, Optional.of(report(HealthState.OK))), author(1), false, false, T);
+
+    board.offerRelayed(stored, author(2), true, false, T + 1);
+    assertThat(view(3, T + 2).state()).as("after another's word").isEqualTo(PeerState.OK);
+
+    board.offerRelayed(stored, author(1), true, false, T + 3);
+    assertThat(view(3, T + 4).state()).isEqualTo(PeerState.SUSPECT);
+  }
+
+  @Test
   @Shows("X-49")
   void theFeedEndsASuspicionThatANeighbourRaised() {
     offer(1, 1, 1, T, HealthState.OK);
