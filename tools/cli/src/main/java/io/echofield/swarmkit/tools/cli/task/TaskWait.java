@@ -281,22 +281,29 @@ public final class TaskWait {
 
   private ApiAnswer call(String call, Map<String, Object> arguments) {
     ApiAnswer answer = agent.call(call, arguments);
+    if (answer.exit() == Exit.DENIED) {
+      // An agent that has restarted between two calls has the same port, but a new token.
+      answer = callAgain(call, arguments).orElse(answer);
+    }
     if (answer.exit() == Exit.UNAVAILABLE) {
       HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
     }
     long end = System.nanoTime() + restartTimeout.toNanos();
     while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
       sleep(POLL_MILLIS_MAX);
-      Optional<RunningAgent> next = AgentChoice.findRunning(globals);
-      if (next.isPresent()) {
-        agent = AgentChoice.calls(next.get(), globals.timeoutMillis());
-        answer = agent.call(call, arguments);
-      }
+      answer = callAgain(call, arguments).orElse(answer);
     }
     if (answer.isError()) {
       throw waitFailure(answer.exit(), answer.text("error"));
     }
     return answer;
+  }
+
+  /** Calls the agent that runs now; empty if none does. */
+  private Optional<ApiAnswer> callAgain(String call, Map<String, Object> arguments) {
+    Optional<RunningAgent> next = AgentChoice.findRunning(globals);
+    next.ifPresent(found -> agent = AgentChoice.calls(found, globals.timeoutMillis()));
+    return next.map(found -> agent.call(call, arguments));
   }
 
   private Failure waitFailure(int exit, String why) {
