@@ -90,7 +90,13 @@ final class ArrivedFiles {
           !report.hasOrder()
               && !report.getOffer().getFixed()
               && Math.max(position, report.getConfirmed().getNumber()) < lastLogged;
+      // But that order misses a backup of the run that reported last.
+      boolean hasForgottenPieces =
+          report.getRemainingCount() > 0
+              && position < lastLogged
+              && report.getRemainingList().stream().allMatch(age -> age.getPiece() < lastLogged);
       if (isOfFormerRelease
+          || hasForgottenPieces
           || hasJoinedAgain
           || haveBothGoneBack
           || report.getSummary().hasUnknownPieces()) {

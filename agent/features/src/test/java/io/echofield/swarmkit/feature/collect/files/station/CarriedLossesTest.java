@@ -101,6 +101,29 @@ class CarriedLossesTest {
   }
 
   @Test
+  void theBaseCountsWhatAStationForgetsInABackupOfItsLastRun() throws IOException {
+    sim.keepsRegistry = true;
+    station = sim.stations.get(2);
+    station.write("kept", sim.randomBytes(100));
+    sim.drive(van, station, sim.base, station, sim.base);
+    Runnable backup = station.state.backUp();
+    station.write("gone", sim.randomBytes(100));
+    sim.drive(van, station, sim.base, station, sim.base);
+    station.stop(false);
+    backup.run();
+    station.folder.remove("gone");
+    sim.base.stop(false);
+    sim.base.collected.erase();
+    for (int journey = 0; journey < 4; journey++) {
+      sim.drive(van, station, sim.base);
+    }
+
+    assertThat(ToldLosses.of(Iterables.getLast(sim.base.receivedSources())))
+        .singleElement()
+        .matches(told -> told.getLoss().getFiles() == 1);
+  }
+
+  @Test
   void aLossIsAnEstimateAndStaysIfTheBaseCatchesUpBySkipping() throws IOException {
     sim.drive(van, station);
     StreamPosition delivered = station.stream.chain().confirmed();
