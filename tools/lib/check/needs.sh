@@ -34,6 +34,10 @@ provide() {
         need tinyproxy tinyproxy-bin
         need_file /usr/lib/nagios/plugins/check_http monitoring-plugins-basic
         ;;
+      Ssh)
+        need sshd openssh-server
+        need sudo sudo
+        ;;
       Tools)
         need curl curl
         need git git

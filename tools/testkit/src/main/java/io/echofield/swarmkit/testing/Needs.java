@@ -108,6 +108,13 @@ public final class Needs {
   @Tag(SYSTEM)
   public @interface Servers {}
 
+  /** Needs OpenSSH's client and server, and sudo. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("ssh")
+  @Tag(SYSTEM)
+  public @interface Ssh {}
+
   /** Needs programs that a small system lacks, such as git, curl, openssl, strace, man and mkfs. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)

@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.tools.it.packaging;
 
+import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.LongOnly;
 import io.echofield.swarmkit.testing.Needs;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /** The Debian packages under systemd, in a copy of this machine that is gone afterwards. */
@@ -27,6 +29,13 @@ class DebianPackagesIT extends WithPackages {
   @Test
   void aDriveIsFilledWithoutAKeyboard() throws Exception {
     allStepsWork("package/drives.sh", "--systemd");
+  }
+
+  @Test
+  @Needs.Ssh
+  void theRecipesOfTheManualWork() throws Exception {
+    Files.copy(Checkout.ROOT.resolve("docs/recipes.md"), shared.resolve("package/recipes.md"));
+    allStepsWork("package/recipes.sh", "--systemd");
   }
 
   /** Broken packages, power cuts, a full disk and held locks. */

@@ -29,6 +29,7 @@ abstract class WithPackages extends InLab {
         "package/offers.sh",
         "package/debian.sh",
         "package/drives.sh",
+        "package/recipes.sh",
         "package/rollback.sh",
         "package/archive.sh",
         "fleet/steps.sh");
