@@ -18,6 +18,7 @@ import io.echofield.swarmkit.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ class ManualExamplesTest {
   /** What a page tells the owner of a machine to accept, as far as shared settings depend on it. */
   private static final Pattern CONSENT =
       Pattern.compile("(?:--accept|config accept) (manage|orders|scripts|repairs=[a-z]+)");
+
+  /** A script that a page tells its reader to save. */
+  private static final Pattern LOCAL_SCRIPT =
+      Pattern.compile("/etc/echofield/actions\\.d/([a-z-]+)");
 
   private static final Pattern RESTART_RULE = Pattern.compile("when: .*\\{restart: ");
 
@@ -90,6 +95,11 @@ class ManualExamplesTest {
   void anAppendedExampleAppliesWithoutConsent(Example example) throws IOException {
     SettingsFixture machine = new SettingsFixture(folder);
     Settings before = machine.settings(installed());
+    for (String name : find(LOCAL_SCRIPT, read(example.page()))) {
+      Path script = SettingsFixture.make(before.dataDir().resolve("actions.d")).resolve(name);
+      Files.writeString(script, "#!/bin/sh\ntrue\n");
+      Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    }
 
     SettingsResult.Loaded after =
         machine.file(installed() + withFiles(example.yaml())).loaded(AgentFlags.none());
