@@ -41,14 +41,16 @@ final class CarryCost implements Benchmark {
   private static final double GOAL = 4;
 
   private enum Way {
-    VAN("van"),
-    DRIVE("drive"),
-    PUT("file put by drive"),
-    GET("file get by drive");
+    VAN(1, "van"),
+    DRIVE(2, "drive"),
+    PUT(4, "file put by drive"),
+    GET(8, "file get by drive");
 
+    private final int bit;
     private final String text;
 
-    Way(String text) {
+    Way(int bit, String text) {
+      this.bit = bit;
       this.text = text;
     }
   }
@@ -74,9 +76,7 @@ final class CarryCost implements Benchmark {
     NetworkNamespace.check();
     FileBatch files = FileBatch.ofTotal(1_000_000 * values.get(MEGABYTES), FILE_BYTES, ".JPG");
     List<Way> ways =
-        Stream.of(Way.values())
-            .filter(way -> (values.getInt(WAYS) >> way.ordinal() & 1) == 1)
-            .toList();
+        Stream.of(Way.values()).filter(way -> (values.getInt(WAYS) & way.bit) != 0).toList();
     int idleSeconds = values.getInt(BulkLine.IDLE_SECONDS);
     List<Trial> trials = new ArrayList<>();
     for (Way way : ways) {
