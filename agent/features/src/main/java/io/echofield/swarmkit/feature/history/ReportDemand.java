@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 final class ReportDemand {
   /**
-   * With more neighbours, none asks for a van. If a large fleet loses its base, each machine would
-   * ask all others.
+   * With more neighbours, only a carrier that has come anyway gets the report. If a large fleet
+   * loses its base, each machine would ask all others for a van.
    */
   static final int NEIGHBOURS_MAX = 16;
 
@@ -28,6 +28,7 @@ final class ReportDemand {
 
   private long linkedMillis = Long.MIN_VALUE;
   private long cutOffMillis = Long.MIN_VALUE;
+  private long carrierMillis = Long.MIN_VALUE;
   private boolean isNeeded;
   private boolean seeksVan;
   private Optional<Facts> revised = Optional.empty();
@@ -60,8 +61,11 @@ final class ReportDemand {
     if (contact == Contact.NONE) {
       cutOffMillis = monoMillis;
     }
-    isNeeded = cutOffMillis > monoMillis - STOP_MILLIS && neighbours <= NEIGHBOURS_MAX;
-    seeksVan = isNeeded && neighbours > 0 && monoMillis - linkedMillis >= BASE_DELAY_MILLIS;
+    boolean maySeek = neighbours <= NEIGHBOURS_MAX;
+    long recentMillis = monoMillis - STOP_MILLIS;
+    isNeeded = cutOffMillis > recentMillis && (maySeek || carrierMillis > recentMillis);
+    seeksVan =
+        isNeeded && maySeek && neighbours > 0 && monoMillis - linkedMillis >= BASE_DELAY_MILLIS;
     boolean hasChanged = !revised.equals(Optional.of(facts));
     if (monoMillis - revisedMillis >= (hasChanged ? pauseMillis : PAUSE_MILLIS_MAX)) {
       revised = Optional.of(facts);
@@ -73,6 +77,7 @@ final class ReportDemand {
 
   /** Begins a new revision for a carrier that has arrived, unless the last one is seconds old. */
   void onCarrier(long monoMillis) {
+    carrierMillis = monoMillis;
     pauseMillis = PAUSE_MILLIS_MIN;
     if (monoMillis - revisedMillis >= PAUSE_MILLIS_MIN) {
       revision++;

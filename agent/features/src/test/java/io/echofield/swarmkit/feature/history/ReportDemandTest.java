@@ -40,6 +40,21 @@ class ReportDemandTest {
     demand.observe(Contact.NONE, ReportDemand.NEIGHBOURS_MAX + 1, WELL, 0);
     demand.observe(Contact.NONE, ReportDemand.NEIGHBOURS_MAX + 1, WELL, DAY);
     assertThat(demand.seeksVan()).isFalse();
+    assertThat(demand.isNeeded()).isFalse();
+  }
+
+  @Test
+  void aDriveOnALargeSiteGetsTheReport() {
+    int neighbours = ReportDemand.NEIGHBOURS_MAX + 1;
+    demand.observe(Contact.NONE, neighbours, WELL, 0);
+
+    demand.onCarrier(DAY);
+    demand.observe(Contact.NONE, neighbours, WELL, DAY);
+    assertThat(demand.isNeeded()).isTrue();
+    assertThat(demand.seeksVan()).isFalse();
+
+    demand.observe(Contact.NONE, neighbours, WELL, DAY + ReportDemand.STOP_MILLIS);
+    assertThat(demand.isNeeded()).isFalse();
   }
 
   @Test
