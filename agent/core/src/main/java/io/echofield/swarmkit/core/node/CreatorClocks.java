@@ -68,6 +68,11 @@ final class CreatorClocks {
     return verdict;
   }
 
+  /** Whether this node has doubted its clock for a task. */
+  boolean hasExchange(TaskKey key) {
+    return exchanges.containsKey(key);
+  }
+
   private boolean mayAsk(TaskView task) {
     return ClockNotes.countUnanswered(task, node.self) < UNANSWERED_MAX
         || node.board.viewIfReachable(task.creator(), node.now.wallMillis()).isPresent();

@@ -513,6 +513,11 @@ final class TaskRunner {
     } else if (step instanceof NextStep.WaitsForPrerequisite behind) {
       waitingTasks.put(key, behind.reason());
       dueTasks.addDependency(key, behind.prerequisite());
+      if (clocks.hasExchange(behind.prerequisite().key())
+          && task.target().equals(Optional.of(node.self))) {
+        // Queues this task's time request now, so that both answers come with one visit.
+        ExecutionGate.Verdict unused = nextSteps.judge(task, node.now);
+      }
     } else if (step instanceof NextStep.WaitsForOtherAction needs) {
       dueTasks.await(key, order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);
       dueTasks.wakeAt(key, needs.mono());

@@ -57,6 +57,11 @@ class ExpiryTest {
   }
 
   private TaskId order(Optional<Author> target, List<String> labels, long validMillis) {
+    return order(target, labels, Optional.empty(), validMillis);
+  }
+
+  private TaskId order(
+      Optional<Author> target, List<String> labels, Optional<TaskId> after, long validMillis) {
     long notAfter =
         validMillis == FOR_EVER
             ? 0
@@ -67,7 +72,7 @@ class ExpiryTest {
             new ActionName(validMillis == FOR_EVER ? "operators-order" : "noop"),
             target,
             labels,
-            Optional.empty(),
+            after,
             spec,
             false,
             false,
@@ -202,6 +207,25 @@ class ExpiryTest {
 
     roundTrip();
     assertRan(task);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {UNSET, YEAR})
+  @Shows("H-4")
+  void tasksThatFollowEachOtherNeedNoFurtherVisit(long skewMillis) {
+    start(skewMillis);
+    TaskId last = order(HOUR);
+    for (int i = 0; i < 2; i++) {
+      last = order(Optional.of(station.author()), List.of(), Optional.of(last), HOUR);
+    }
+    roundTrip();
+    station.restart();
+    swarm.run(20 * SECOND);
+    assertThat(station.executedJobs).isEmpty();
+
+    roundTrip();
+    assertThat(base.task(last).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
+    assertThat(station.executedJobs).hasSize(3);
   }
 
   @ParameterizedTest
