@@ -45,6 +45,7 @@ public final class ReadingReasons {
       case SILENT -> ProblemCode.COLLECT_SILENT;
       case NO_BROKER -> ProblemCode.COLLECT_NO_BROKER;
       case SPOOL_FULL -> ProblemCode.COLLECT_SPOOL_FULL;
+      case DISK_FULL -> ProblemCode.COLLECT_DISK_FULL;
       case DROPPED -> ProblemCode.COLLECT_DROPPED;
       case NOT_PUBLISHED -> ProblemCode.COLLECT_NOT_PUBLISHED;
       case NOT_STORED -> ProblemCode.COLLECT_NOT_STORED;

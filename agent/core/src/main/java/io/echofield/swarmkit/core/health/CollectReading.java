@@ -23,6 +23,7 @@ public enum CollectReading {
   REFUSED("_set_aside", "messages were refused"),
   DROPPED("_msgs_lost", "has dropped messages"),
   SPOOL_FULL("_spool_full", "has a nearly full spool"),
+  DISK_FULL("_no_space", "has a full disk"),
   QUOTA("_over_quota", "has reached the quota"),
   UNREADABLE("_unreadable", "has unreadable files"),
   UNSENDABLE("_unsendable", "has files that cannot be sent"),

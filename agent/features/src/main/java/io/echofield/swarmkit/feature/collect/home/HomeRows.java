@@ -41,6 +41,7 @@ final class HomeRows {
           SourceFault.Kind.UNDELETABLE,
           SourceFault.Kind.UNSENDABLE,
           SourceFault.Kind.SPOOL_FULL,
+          SourceFault.Kind.DISK_FULL,
           SourceFault.Kind.DROPPED);
 
   private final Map<SourceKey, Holding> holdings;

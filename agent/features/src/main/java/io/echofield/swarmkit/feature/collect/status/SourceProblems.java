@@ -90,6 +90,7 @@ public final class SourceProblems {
       case SILENT -> Optional.of(CollectReading.SILENT);
       case NO_BROKER -> Optional.of(CollectReading.NO_BROKER);
       case SPOOL_FULL -> Optional.of(CollectReading.SPOOL_FULL);
+      case DISK_FULL -> Optional.of(CollectReading.DISK_FULL);
       case DROPPED -> Optional.of(CollectReading.DROPPED);
       case OTHER, UNRECOGNIZED -> Optional.empty();
     };

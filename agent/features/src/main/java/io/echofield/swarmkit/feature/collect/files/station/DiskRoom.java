@@ -5,10 +5,14 @@ import io.echofield.swarmkit.machine.mount.FileSystemStatus;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Decides when delivered files must make room on a disk. Not thread-safe. */
+/**
+ * Decides when delivered files must make room on a disk, and when it is full nevertheless. Not
+ * thread-safe.
+ */
 final class DiskRoom {
-  /** The disk check's default limit for free bytes and inodes. */
+  // The disk check's default limits for free bytes and inodes.
   private static final int DEGRADED_PERCENT = 10;
+  private static final int CRITICAL_PERCENT = 3;
 
   private static final int MARGIN_PERCENT = 2;
 
@@ -24,6 +28,8 @@ final class DiskRoom {
   private final Supplier<Optional<FileSystemStatus>> status;
   private long nextCountMillis = Long.MIN_VALUE;
   private long missingInodes;
+  private double freeInodesPercent = 100;
+  private boolean isFull;
 
   DiskRoom(Supplier<Optional<FileSystemStatus>> status) {
     this.status = status;
@@ -42,11 +48,23 @@ final class DiskRoom {
     return usable < Math.min(wanted, capacity / 2);
   }
 
+  /**
+   * Whether the disk is critically full, or is degraded and has no room for another file. It then
+   * stays full until a margin is free too.
+   */
+  boolean isFull(long total, long unallocated, long usable, long fileBytes, long nowMillis) {
+    countInodesIfDue(nowMillis);
+    long percent = (total - unallocated + usable) / 100;
+    long limit =
+        Math.max(CRITICAL_PERCENT * percent, Math.min(fileBytes, DEGRADED_PERCENT * percent));
+    int margin = isFull ? MARGIN_PERCENT : 0;
+    isFull = usable < limit + margin * percent || freeInodesPercent < CRITICAL_PERCENT + margin;
+    return isFull;
+  }
+
   /** Whether inodes are short. Until the next count, it assumes that each such answer frees one. */
   boolean lacksInodes(long nowMillis) {
-    if (nowMillis >= nextCountMillis) {
-      nextCountMillis = nowMillis + countInodes();
-    }
+    countInodesIfDue(nowMillis);
     if (missingInodes == 0) {
       return false;
     }
@@ -57,14 +75,22 @@ final class DiskRoom {
     return true;
   }
 
+  private void countInodesIfDue(long nowMillis) {
+    if (nowMillis >= nextCountMillis) {
+      nextCountMillis = nowMillis + countInodes();
+    }
+  }
+
   /** Returns for how many milliseconds the count is valid. */
   private long countInodes() {
     missingInodes = 0;
+    freeInodesPercent = 100;
     Optional<FileSystemStatus> counts = status.get().filter(found -> found.inodes() > 0);
     if (counts.isEmpty()) {
       return COUNT_MILLIS_MAX;
     }
     double percent = counts.get().inodes() / 100.0;
+    freeInodesPercent = counts.get().freeInodes() / percent;
     long spare =
         counts.get().freeInodes() - Math.round(percent * (DEGRADED_PERCENT + MARGIN_PERCENT));
     if (spare < 0) {

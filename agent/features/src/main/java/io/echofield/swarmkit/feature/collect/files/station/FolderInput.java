@@ -79,7 +79,12 @@ public final class FolderInput implements SourceInput {
             FolderDisk.strict(Path.of(source.folder())), state, RetiredSources.DISK_FILE);
     this.disks =
         new RealSourceDisks(
-            Path.of(source.folder()), Path.of("/"), source.name(), turns, () -> worker.schedule(0));
+            Path.of(source.folder()),
+            state.locate(""),
+            Path.of("/"),
+            source.name(),
+            turns,
+            () -> worker.schedule(0));
   }
 
   @Override

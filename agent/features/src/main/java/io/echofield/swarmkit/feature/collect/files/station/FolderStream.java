@@ -10,6 +10,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.Room;
+import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class FolderStream implements Closeable {
   private final OfferRules offers;
   private final ReceiptHandler receipts;
   private Optional<Author> presentReceiver = Optional.empty();
+  private Optional<String> fullDisk = Optional.empty();
 
   /**
    * Opens the stream, without touching the source's folder.
@@ -111,6 +113,8 @@ final class FolderStream implements Closeable {
       tracker.settle();
     }
     trustedDeleter().ifPresent(FileDeleter::advance);
+    FileTally tally = index.tally();
+    fullDisk = files.disks().fullDisk(tally.waitingBytes() / Math.max(1, tally.waitingFiles()));
     if (clock.pollSave()) {
       saveClock();
     }
@@ -202,6 +206,8 @@ final class FolderStream implements Closeable {
       summary.setHold(CollectHold.DISK_ABSENT);
     }
     scanner.fault().ifPresent(summary::addFaults);
+    fullDisk.ifPresent(
+        point -> summary.addFaults(SourceFaults.of(SourceFault.Kind.DISK_FULL, 1, point)));
     return summary.addAllFaults(
         SourceFaults.overdue(
             source, backlog.waitedMillis(), clock.silentMillis(chain.producedMillis())));

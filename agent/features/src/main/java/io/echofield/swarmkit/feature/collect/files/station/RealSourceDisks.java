@@ -40,6 +40,7 @@ final class RealSourceDisks implements SourceDisks {
   private static final String CONTAINER_PROGRAM = "usr/bin/echofield-container";
 
   private final FolderDisk folder;
+  private final FolderDisk dataFolder;
   private final Path machine;
   private final String source;
   private final RoomTurns turns;
@@ -60,18 +61,21 @@ final class RealSourceDisks implements SourceDisks {
   }
 
   /** A disk, with the topmost folder of the source on it. */
-  private record Attached(Path top, MountedMedium medium, Disk disk, DiskRoom room) {
+  private record Attached(
+      Path top, MountedMedium medium, Disk disk, DiskRoom room, boolean hasDataFolder) {
     Mount mount() {
       return medium.mount();
     }
   }
 
   /** {@code machine} is the root folder, in which tests invent mounts. */
-  RealSourceDisks(Path folder, Path machine, String source, RoomTurns turns, Runnable wake) {
+  RealSourceDisks(
+      Path folder, Path dataFolder, Path machine, String source, RoomTurns turns, Runnable wake) {
     this.source = source;
     this.turns = turns;
     this.wake = wake;
     this.folder = new FolderDisk(folder);
+    this.dataFolder = new FolderDisk(dataFolder);
     this.machine = machine;
   }
 
@@ -145,8 +149,17 @@ final class RealSourceDisks implements SourceDisks {
     String identity = medium.identity(machine, () -> statusOf(mount.point()));
     byte[] name = (mount.point() + "\n" + identity).getBytes(StandardCharsets.UTF_8);
     int id = 1 + Math.floorMod(Crc.of(name, 0, name.length), ID_MAX);
+    boolean hasDataFolder =
+        mountTable()
+            .mountOf(dataFolder.realPath())
+            .filter(data -> data.device().equals(mount.device()))
+            .isPresent();
     return new Attached(
-        top, medium, new Disk(id, mount.isLikeFat()), new DiskRoom(() -> statusOf(top)));
+        top,
+        medium,
+        new Disk(id, mount.isLikeFat()),
+        new DiskRoom(() -> statusOf(top)),
+        hasDataFolder);
   }
 
   private static Optional<FileSystemStatus> statusOf(Path path) {
@@ -210,6 +223,26 @@ final class RealSourceDisks implements SourceDisks {
       }
     }
     return false;
+  }
+
+  @Override
+  public Optional<String> fullDisk(long fileBytes) {
+    for (Attached one : diskByPath.values()) {
+      File top = one.top().toFile();
+      if (!one.hasDataFolder()
+          && !one.mount().readOnly()
+          && !one.mount().automatic()
+          && one.room()
+              .isFull(
+                  top.getTotalSpace(),
+                  top.getFreeSpace(),
+                  top.getUsableSpace(),
+                  fileBytes,
+                  LinkThread.monoMillis())) {
+        return Optional.of(one.mount().point().toString());
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

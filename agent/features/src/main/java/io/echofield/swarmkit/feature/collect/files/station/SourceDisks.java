@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the kernel knows about the disks and the writers of a source's folder. Paths are relative to
@@ -51,6 +52,12 @@ interface SourceDisks {
    * fail.
    */
   boolean needsRoom(Disk disk, long fileBytes);
+
+  /**
+   * Returns the mount point of a disk on which a writer of files of this size is about to fail. The
+   * disk of the data folder is left out, because the disk check reports that.
+   */
+  Optional<String> fullDisk(long fileBytes);
 
   /**
    * Whether a disk needs room, and no other source has an older file to delete there.

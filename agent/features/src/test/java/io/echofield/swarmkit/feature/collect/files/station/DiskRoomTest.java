@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.machine.mount.FileSystemStatus;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class DiskRoomTest {
   @Test
   void aDiskWithoutLimitsIsNeverFull() {
     assertThat(DiskRoom.lacksBytes(0, 0, 0, MB)).isFalse();
+    assertThat(new DiskRoom(Optional::empty).isFull(0, 0, 0, MB, 0)).isFalse();
     assertThat(new DiskRoom(() -> Optional.of(new FileSystemStatus(0, 0, ""))).lacksInodes(0))
         .isFalse();
   }
@@ -50,5 +52,24 @@ class DiskRoomTest {
     assertThat(room.lacksInodes(1_000)).isFalse();
     assertThat(free).hasValue(1_300);
     assertThat(counts).hasValue(2);
+  }
+
+  @ParameterizedTest(name = "1,000 MB with files of {0} are full below {1}")
+  @CsvSource({"0, 30", "2, 30", "50, 50", "400, 100"})
+  void aFullDiskStaysFullUntilAMarginIsFree(long file, long limit) {
+    DiskRoom room = new DiskRoom(Optional::empty);
+    LongPredicate isFull = free -> room.isFull(1_000 * MB, free * MB, free * MB, file * MB, 0);
+
+    assertThat(isFull.test(limit)).isFalse();
+    assertThat(isFull.test(limit - 1)).isTrue();
+    assertThat(isFull.test(limit + 19)).isTrue();
+    assertThat(isFull.test(limit + 20)).isFalse();
+  }
+
+  @Test
+  void aDiskWithoutInodesIsFull() {
+    DiskRoom room = new DiskRoom(() -> Optional.of(new FileSystemStatus(10_000, 299, "")));
+
+    assertThat(room.isFull(1_000 * MB, 900 * MB, 900 * MB, 0, 0)).isTrue();
   }
 }

@@ -286,6 +286,22 @@ class FolderStreamTest {
   }
 
   @Test
+  void aDiskWithoutRoomForTheNextFileIsAFault() {
+    write("a", 1_000);
+    sim.run(5);
+    assertThat(faults()).isEmpty();
+
+    sim.disks.freeBytes = 999;
+    write("b", 1_000);
+    sim.run(5);
+    assertThat(faults()).containsExactly(SourceFault.Kind.DISK_FULL);
+
+    sim.disks.freeBytes = 1_000_000;
+    sim.run(60);
+    assertThat(faults()).isEmpty();
+  }
+
+  @Test
   void lastingFaultsCauseLittleTraffic() {
     deleteAfter(1);
     write("locked/a", 1);

@@ -32,7 +32,7 @@ class RealSourceDisksTest {
     write("data/a", "content");
     folder = machine.resolve("data").toRealPath();
     file = folder.resolve("a");
-    disks = new RealSourceDisks(folder, machine, "camera", new RoomTurns(), () -> {});
+    disks = new RealSourceDisks(folder, machine, machine, "camera", new RoomTurns(), () -> {});
     mount();
   }
 
@@ -50,7 +50,7 @@ class RealSourceDisksTest {
   }
 
   private Use realUse() throws IOException {
-    return new RealSourceDisks(folder, Path.of("/"), "camera", new RoomTurns(), () -> {})
+    return new RealSourceDisks(folder, machine, Path.of("/"), "camera", new RoomTurns(), () -> {})
         .uses()
         .of("a");
   }
@@ -144,7 +144,9 @@ class RealSourceDisksTest {
     assertThat(disks.mounted()).isEqualTo(first);
 
     write("run/udev/data/b8:33", "E:ID_FS_UUID=AAAA-0002\n");
-    assertThat(new RealSourceDisks(folder, machine, "camera", new RoomTurns(), () -> {}).mounted())
+    assertThat(
+            new RealSourceDisks(folder, machine, machine, "camera", new RoomTurns(), () -> {})
+                .mounted())
         .isNotEqualTo(first);
   }
 

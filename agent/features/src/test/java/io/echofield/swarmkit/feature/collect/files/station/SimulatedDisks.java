@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +32,11 @@ final class SimulatedDisks implements SourceDisks {
   @Override
   public boolean needsRoom(Disk asked, long fileBytes) {
     return isFull.getAsBoolean();
+  }
+
+  @Override
+  public Optional<String> fullDisk(long fileBytes) {
+    return freeBytes < fileBytes ? Optional.of("/card") : Optional.empty();
   }
 
   @Override
