@@ -51,11 +51,13 @@ final class LibraryPacker {
    * megabyte that this saves in the package costs about 2.5 MB of disk.
    */
   private static final String UNCOMPRESSED =
-      "{elsa,guava,guice,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,"
-          + "org.eclipse.paho.*,snakeyaml}-*";
+      "{elsa,guava,guice,jackson-core,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
 
-  /** A jar that would cost more disk than those. It only loses what {@link #parse} drops. */
-  private static final String COMPRESSED = "protobuf-java-*";
+  /**
+   * Jars that would take the unpacked archive beyond 30 MiB. They only lose what {@link #parse}
+   * drops.
+   */
+  private static final String COMPRESSED = "{jmdns,org.eclipse.paho.*,protobuf-java}-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
