@@ -90,6 +90,7 @@ class FullDiskIT {
 
     assertAnswers(before);
     await("the peer sees it", SECONDS).until(() -> large.sees("small").equals("critical"));
+    assertThat(lab.run("node", "list", "-n", "large").out()).contains("the disk is full");
     assertThat(healthFile()).contains("\"state\":\"critical\"", "store_full");
     String meanwhile = large.addNotify("meanwhile");
     await("it was heard of", SECONDS).until(() -> deferred(small) > 0);
@@ -202,8 +203,6 @@ class FullDiskIT {
     Lab.Result health = lab.run("health", "show", "-n", "small");
     assertThat(health.exit()).isEqualTo(2);
     assertThat(health.out()).contains("store_full", "critical", "no space left");
-    Lab.Result nodes = lab.run("node", "list", "-n", "large");
-    assertThat(nodes.out()).contains("the disk is full");
   }
 
   private static long deferred(Lab.Node node) {
