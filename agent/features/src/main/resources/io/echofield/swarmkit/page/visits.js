@@ -58,7 +58,9 @@ const problemsOf = (node, { problems }) =>
   problems
     .filter(({ nodes = [], by_itself: isQuiet, known }) => nodes.includes(node.node) && !isQuiet && !known)
     .filter(({ code }) => code !== 'collect-lost-in-restore' && code !== 'collect-on-former-disk')
-    .map(({ code, state, what, age_s: seconds = 0 }) => {
+    .map(({ code, state, nodes, details = [], what: aboutFirst, age_s: seconds = 0 }) => {
+      const isAboutOther = details.includes('same-problem') && nodes[0] !== node.node;
+      const what = isAboutOther ? `It has the same problem as ${nodes[0]}: ${aboutFirst}` : aboutFirst;
       if (code === 'only-visited') {
         return reason('degraded', 'No link reaches it. If that is as planned, set its “presence”.');
       }
