@@ -346,4 +346,23 @@ class SourceCargoTest {
     assertThat(audit.copies()).hasSize(pieces);
     assertThat(audit.unfinished(station)).isEmpty();
   }
+
+  @Test
+  void aRotatedLogWaitsOnlyUntilTheVisitAfterALostVan() throws IOException {
+    station = sim.stations.get(2);
+    Bytes log = sim.randomBytes(2_000);
+    station.write("log", log);
+    sim.drive(van, station);
+    station.folder.rename("log", "log.1");
+    station.announce("log.1");
+    station.write("log", sim.randomBytes(100));
+
+    sim.drive(otherVan, station, sim.base);
+    assertThat(sim.base.collected.files()).containsEntry(station.pathAtBase("log.1"), log);
+
+    sim.drive(otherVan, station, sim.base);
+    assertThat(sim.base.receivedSources())
+        .allSatisfy(source -> assertThat(source.getSummary().getWaitingFiles()).isZero())
+        .allSatisfy(source -> assertThat(source.getSummary().getLossesList()).isEmpty());
+  }
 }
