@@ -54,7 +54,8 @@ export function show({ overview, data, route }) {
 const concern = (source) =>
   [source.problems.length > 0, lostOf(source) > 0, !source.complete_until, waitingOf(source) > 0, hasGap(source), true].indexOf(true);
 
-const byConcern = (a, b) => concern(a) - concern(b) || naturally(a.node, b.node) || naturally(a.source, b.source);
+const byConcern = (a, b) =>
+  Boolean(a.removed) - Boolean(b.removed) || concern(a) - concern(b) || naturally(a.node, b.node) || naturally(a.source, b.source);
 
 const sum = (sources, amount) => sources.reduce((total, source) => total + (amount(source) || 0), 0);
 
@@ -66,15 +67,17 @@ function amounts(sources, amount) {
   return { text: joined(parts.filter(Boolean)), isOne: files + messages === 1 };
 }
 
-function headline(sources, overview) {
-  if (sources.length === 0) {
+function headline(all, overview) {
+  if (all.length === 0) {
     return html`${whole(overview.node)} knows of no collected data.`;
   }
-  const lost = amounts(sources, lostOf);
+  const sources = all.filter(({ removed }) => !removed);
+  const lost = amounts(all, lostOf);
+  const left = amounts(all, (source) => source.removed && waitingOf(source));
   const waiting = amounts(sources, waitingOf);
   const unknown = sources.filter((source) => !source.complete_until && !waitingOf(source)).length;
   const [until] = sources.filter((source) => !isCurrent(source)).map((source) => source.complete_until).sort();
-  const subject = lost.text ? 'All other data' : 'All data';
+  const subject = lost.text || left.text ? 'All other data' : 'All data';
   let rest = until ? `${subject} until ${moment(until, overview.time)} is at home.` : `${subject} is at home.`;
   if (waiting.text) {
     rest = `${waiting.text} ${waiting.isOne ? 'is' : 'are'} still waiting.`;
@@ -83,7 +86,14 @@ function headline(sources, overview) {
   } else if (unknown > 0) {
     rest = `${counted(unknown, 'source')} may have more data.`;
   }
-  return html`${lost.text && html`<em class="critical">${lost.text} ${lost.isOne ? 'is' : 'are'} lost.</em> `}${rest}`;
+  if (!left.text && sources.length < all.length) {
+    rest += ' A removed station may have had more.';
+  }
+  const missing = [
+    lost.text && `${lost.text} ${lost.isOne ? 'is' : 'are'} lost.`,
+    left.text && `${left.text} ${left.isOne ? 'was' : 'were'} still waiting on a removed station.`,
+  ].filter(Boolean);
+  return html`${missing.length > 0 && html`<em class="critical">${missing.join(' ')}</em> `}${rest}`;
 }
 
 function totals(sources, disk, overview) {

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param problems the codes of its problems
  * @param carriers the vans and drives to which this node has given data of its own source
  * @param carried whether the latest news of the source came by a van or drive
+ * @param removed whether the station is no longer a member, so that its waiting data stays away
  * @param text its state in a few words
  * @param home only on a running base, once it has counted its folder
  * @param completeUntil all that the source had before this time is at home, or is counted as lost
@@ -41,6 +42,7 @@ public record SourceRow(
     String text,
     Optional<List<CarrierRow>> carriers,
     Optional<Boolean> carried,
+    Optional<Boolean> removed,
     Optional<Home> home,
     Optional<String> completeUntil,
     Optional<String> fullAt,
@@ -110,6 +112,7 @@ public record SourceRow(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -132,10 +135,15 @@ public record SourceRow(
         text,
         carriers,
         carried,
+        removed,
         counted,
         until,
         full,
         free);
+  }
+
+  public boolean isRemoved() {
+    return removed.orElse(false);
   }
 
   /** Whether the source may have data that its row does not count. */

@@ -147,7 +147,7 @@ final class CollectReporter implements Feature, ExecutionHook {
             .service()
             .orElseThrow()
             .holdings()
-            .describe(rows, status.received(), status.nowMillis());
+            .describe(rows, status.lastReceived(), status.nowMillis());
   }
 
   private static List<PeerView> members(SwarmNode core) {

@@ -150,7 +150,11 @@ public final class SinkExchange implements AutoCloseable {
 
   /** Decides about the data of a removed station, whose name may be another machine's by now. */
   public Cargo.Need needWithoutReceipt(SourceKey key, Parcel parcel) {
-    return sink.isValid(parcel) ? sink.need(key, parcel) : Cargo.Need.NEVER;
+    if (!sink.isValid(parcel)) {
+      return Cargo.Need.NEVER;
+    }
+    registry.onRescue(key);
+    return sink.need(key, parcel);
   }
 
   /** See {@link Sink#unload}. */

@@ -108,6 +108,7 @@ public final class SourceRegistry {
         edit(key)
             .clearCarried()
             .clearRetired()
+            .clearAtRemoval()
             .clearLacking()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
@@ -140,7 +141,7 @@ public final class SourceRegistry {
     KnownSource before = get(key);
     SourceSummary.Builder summary = ReportedSummaries.ofRetired(last, before);
     KnownSource.Builder known =
-        edit(key).clearCarried().clearHold().clearHoldDetail().clearLacking();
+        edit(key).clearCarried().clearHold().clearHoldDetail().clearLacking().clearAtRemoval();
     if (!before.getRetired() || ReportedSummaries.isOfRemovedStation(before)) {
       known.setReported(wallClock.getAsLong());
     }
@@ -383,8 +384,8 @@ public final class SourceRegistry {
   }
 
   /**
-   * Keeps only a source's lost files and dropped messages, because a reinstalled station joins
-   * under the same name.
+   * Sets a source's record aside. Only its lost files and dropped messages continue, because a
+   * reinstalled station joins under the same name.
    */
   synchronized void onStationRemoved(SourceKey key) {
     KnownSource before = get(key);
@@ -408,10 +409,23 @@ public final class SourceRegistry {
     if (before.hasLacking()) {
       known.setLacking(before.getLacking());
     }
-    if (hasLosses(known)) {
+    if (before.hasAtRemoval()) {
+      known.setAtRemoval(before.getAtRemoval());
+    } else if (!before.getRetired()
+        && (before.getLastArrival() != 0 || before.getSummary().getWaitingFiles() > 0)) {
+      known.setAtRemoval(before);
+    }
+    if (known.hasAtRemoval() || hasLosses(known)) {
       put(known.build());
     } else {
       remove(key);
+    }
+  }
+
+  /** Takes up a removed station's record again, so that rescued data comes off its backlog. */
+  synchronized void onRescue(SourceKey key) {
+    if (get(key).hasAtRemoval()) {
+      put(get(key).getAtRemoval());
     }
   }
 

@@ -61,7 +61,15 @@ final class HomeRows {
       List<KnownSource> received,
       Map<SourceKey, Holding> holdings,
       long nowMillis) {
-    return rows.stream().map(new HomeRows(received, holdings, nowMillis)::extend).toList();
+    return rows.stream()
+        .map(new HomeRows(received, holdings, nowMillis)::extend)
+        .filter(row -> !isMovedAway(row))
+        .toList();
+  }
+
+  /** A removed station keeps its rows only while the folder has its files. */
+  private static boolean isMovedAway(SourceRow row) {
+    return row.isRemoved() && row.home().filter(home -> home.files() == 0).isPresent();
   }
 
   private SourceRow extend(SourceRow row) {
@@ -79,7 +87,7 @@ final class HomeRows {
             .filter(time -> !row.isInDoubt() && (row.waiting().orElse(0L) == 0 || waits(source)))
             .map(Documents::time),
         secondsLeft(source)
-            .filter(seconds -> 0 <= seconds && seconds <= ESTIMATE_SECONDS_MAX)
+            .filter(seconds -> !row.isRemoved() && 0 <= seconds && seconds <= ESTIMATE_SECONDS_MAX)
             .map(seconds -> Documents.time(asOfMillis + 1_000 * seconds)),
         Optional.of(source.getSummary())
             .filter(summary -> summary.hasRoom() && !summary.hasMessages())
@@ -127,6 +135,7 @@ final class HomeRows {
   private Optional<Long> completeUntil(KnownSource source, long asOfMillis) {
     SourceSummary summary = source.getSummary();
     if (!source.hasSummary()
+        || source.getReported() == 0
         || source.getRetired()
         || ReportedSummaries.isOutOfStep(source)
         || !summary.getFaultsList().stream()

@@ -69,7 +69,7 @@ public record CollectStatus(
   /** Returns a copy that knows the names of the members, and the acknowledgements. */
   public CollectStatus withLedger(Set<String> members, Map<SourceLoss, LossExtent> extents) {
     Set<String> others =
-        sources().stream()
+        Stream.concat(received.stream(), sources().stream())
             .map(KnownSource::getStation)
             .filter(name -> !members.contains(name))
             .collect(Collectors.toSet());
@@ -114,6 +114,17 @@ public record CollectStatus(
                   .build());
     }
     return List.copyOf(all.values());
+  }
+
+  /** Returns the received sources, those of removed stations as they were at their removal. */
+  public List<KnownSource> lastReceived() {
+    return received.stream()
+        .map(source -> isOfRemovedStation(source) ? source.getAtRemoval() : source)
+        .toList();
+  }
+
+  boolean isOfRemovedStation(KnownSource source) {
+    return source.hasAtRemoval() && removed.contains(source.getStation());
   }
 
   /** Whether a removed source still has a row. */

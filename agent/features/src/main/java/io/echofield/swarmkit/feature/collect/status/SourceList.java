@@ -36,7 +36,8 @@ public final class SourceList {
   private static final long FRESH_MILLIS = 600_000;
 
   private static final Comparator<SourceRow> ORDER =
-      Comparator.comparing((SourceRow row) -> row.problems().isEmpty())
+      Comparator.comparing(SourceRow::isRemoved)
+          .thenComparing((SourceRow row) -> row.problems().isEmpty())
           .thenComparing(SourceRow::isIdle)
           .thenComparing(SourceRow::node, NaturalOrder.NAMES)
           .thenComparing(SourceRow::source);
@@ -63,6 +64,13 @@ public final class SourceList {
       List<String> key = List.of(source.getStation(), source.getSource());
       sources.put(key, source);
       problems.put(key, new TreeSet<>(status.problemsOf(source).keySet()));
+    }
+    for (KnownSource source : status.received()) {
+      if (status.isOfRemovedStation(source)) {
+        List<String> key = List.of(source.getStation(), source.getSource());
+        sources.put(key, source.getAtRemoval());
+        problems.put(key, new TreeSet<>());
+      }
     }
     for (PeerView station : stations) {
       if (station.state().isReachable()) {
@@ -136,15 +144,19 @@ public final class SourceList {
       Set<CollectReading> problems,
       boolean present,
       Optional<List<CarrierRow>> carriers) {
+    boolean isRemoved = status.removed().contains(source.getStation());
+    // Rescued data comes without a report.
     Optional<SourceSummary> summary =
-        source.hasSummary() ? Optional.of(source.getSummary()) : Optional.empty();
+        source.hasSummary() && !(isRemoved && source.getReported() == 0)
+            ? Optional.of(source.getSummary())
+            : Optional.empty();
     boolean outdated =
         !present
             || (source.getSummary().getWaitingFiles() > 0
                 && status.nowMillis() - source.getReported() > FRESH_MILLIS);
     List<SourceLoss> losses = SourceLoss.of(source);
     String state;
-    if (status.removed().contains(source.getStation())) {
+    if (isRemoved) {
       state = "removed from the swarm";
     } else if (source.getRetired()) {
       state = "the source was removed or renamed";
@@ -180,6 +192,7 @@ public final class SourceList {
             + droppedText(source),
         carriers,
         Documents.unlessFalse(source.hasCarried()),
+        Documents.unlessFalse(isRemoved),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

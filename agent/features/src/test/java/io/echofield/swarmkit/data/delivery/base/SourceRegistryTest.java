@@ -265,7 +265,24 @@ class SourceRegistryTest {
   }
 
   @Test
-  void nothingStaysOfARemovedStationWithoutALoss() {
+  void aRemovedStationsRecordIsKeptForARescueButNotForItsSuccessor() {
+    SourceReport.Builder report = SourceReport.newBuilder();
+    report.getSummaryBuilder().setWaitingFiles(3);
+    KnownSource last = carry(report, 1);
+    registry.onStationRemoved(KEY);
+    registry.onStationRemoved(KEY);
+    assertThat(registry.get(KEY).getAtRemoval()).isEqualTo(last);
+    assertThat(registry.get(KEY).hasCarried()).as("no receipt is owed").isFalse();
+
+    registry.onRescue(KEY);
+    assertThat(registry.get(KEY)).isEqualTo(last);
+
+    registry.onStationRemoved(KEY);
+    assertThat(carry(SourceReport.newBuilder(), 2).hasAtRemoval()).isFalse();
+  }
+
+  @Test
+  void nothingStaysOfARemovedStationWithoutData() {
     carry(SourceReport.newBuilder(), 1);
     registry.onStationRemoved(KEY);
 

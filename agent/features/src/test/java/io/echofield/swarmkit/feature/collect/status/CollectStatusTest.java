@@ -325,6 +325,32 @@ class CollectStatusTest {
   }
 
   @Test
+  void aRemovedStationKeepsItsLastRowWithoutProblems() {
+    KnownSource.Builder last = lost(FileLoss.Cause.DELETED, 2, 1, 2);
+    last.getSummaryBuilder()
+        .setWaitingFiles(3)
+        .addFaults(SourceFaults.of(SourceFault.Kind.LATE, 1, ""));
+    KnownSource.Builder removed =
+        KnownSource.newBuilder()
+            .setStation(last.getStation())
+            .setSource(last.getSource())
+            .setRetired(true)
+            .setAtRemoval(last);
+    CollectStatus status = base(NOW + HOUR, removed).withLedger(Set.of("base"), Map.of());
+
+    SourceRow row = rowOf(status);
+    assertThat(row.isRemoved()).isTrue();
+    assertThat(row.waitingFiles()).contains(3L);
+    assertThat(row.lostFiles()).contains(2L);
+    assertThat(row.asOf()).isPresent();
+    assertThat(row.problems()).isEmpty();
+    assertThat(status.problems("/data")).isEmpty();
+
+    CollectStatus replaced = status.withLedger(Set.of("base", last.getStation()), Map.of());
+    assertThat(SourceList.of(replaced, List.of(), name -> List.of())).isEmpty();
+  }
+
+  @Test
   void droppedMessagesStayInTheRowAlsoForThirtyDaysAfterARemoval() {
     KnownSource.Builder source = report("van", SourceFault.Kind.DROPPED);
     source.getSummaryBuilder().clearWaitingFiles().getMessagesBuilder().setDropped(16);

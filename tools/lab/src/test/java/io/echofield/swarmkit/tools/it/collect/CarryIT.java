@@ -221,8 +221,17 @@ class CarryIT {
     await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
     assertThat(Files.exists(picture)).isEqualTo(decision.equals("rescue"));
     assertThat(asksAboutRemovedStation()).isFalse();
-    await("no source is listed", TIMEOUT)
-        .until(() -> fleet.ask("file.list", Map.of()).docs("sources").isEmpty());
+    if (decision.equals("discard")) {
+      await("no source is listed", TIMEOUT)
+          .until(() -> fleet.ask("file.list", Map.of()).docs("sources").isEmpty());
+      return;
+    }
+    await("the picture is counted", TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(fleet.type("file list").out())
+                    .containsPattern("station/camera +- .* removed from the swarm")
+                    .containsPattern("station/camera +1 +900.0 kB .* unknown"));
   }
 
   private boolean asksAboutRemovedStation() {

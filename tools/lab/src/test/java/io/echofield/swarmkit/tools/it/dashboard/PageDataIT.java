@@ -22,6 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 class PageDataIT {
   private static final String MARKUP = "<img src=x>";
 
+  /** Returns the reasons for visiting two stations whose problems are merged into one. */
+  private static final String VISIT_REASONS =
+      """
+      const nodes = ['a', 'b'].map((node) => ({node, state: 'offline', visit_state: 'degraded'}));
+      const problems = [{nodes: ['a', 'b'], details: ['same-problem'], what: 'a is busy.'}];
+      const script = document.querySelector('script[type=module]').src;
+      return import(new URL('visits.js', script)).then(({visitsOf}) =>
+        visitsOf({nodes, problems}, [], new Map()).map(({reasons}) => reasons[0].text));
+      """;
+
   @TempDir Path folder;
 
   @Test
@@ -80,6 +90,19 @@ class PageDataIT {
       browser.show("node/hut");
       browser.awaitText(".sources", "3 files");
       inspect(browser);
+
+      assertThat(browser.run(VISIT_REASONS))
+          .isEqualTo(List.of("a is busy.", "It has the same problem as a: a is busy."));
+
+      assertThat(fleet.type("swarm remove hut --yes").exit()).isZero();
+      browser.show("data");
+      browser.awaitText(".sources", "Removed from the swarm (as of ");
+      browser.awaitText(".head", "3 files, 3.01");
+      assertThat(browser.text("h1")).endsWith("A removed station may have had more.");
+      inspect(browser);
+
+      Files.move(collected.resolve("hut"), folder.resolve("archive"));
+      browser.awaitText("h1", "knows of no collected data");
     }
   }
 
