@@ -15,6 +15,7 @@ final class FileTally {
   private long renamedFiles;
   private long waitingFiles;
   private long waitingBytes;
+  private long grownWaiting;
 
   void add(TrackedFile file) {
     countByStage.merge(file.queue(), 1L, Long::sum);
@@ -23,6 +24,7 @@ final class FileTally {
     renamedFiles += file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles++;
+      grownWaiting += file.is(TrackedFile.Mark.GROWN) ? 1 : 0;
       waitingBytes += file.undeliveredBytes();
       waitingSince.add(file.waitingSinceMillis());
       modified.add(modifiedSeconds(file));
@@ -36,6 +38,7 @@ final class FileTally {
     renamedFiles -= file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles--;
+      grownWaiting -= file.is(TrackedFile.Mark.GROWN) ? 1 : 0;
       waitingBytes -= file.undeliveredBytes();
       waitingSince.remove(file.waitingSinceMillis());
       modified.remove(modifiedSeconds(file));
@@ -81,6 +84,11 @@ final class FileTally {
 
   long waitingFiles() {
     return waitingFiles;
+  }
+
+  /** Whether a waiting file has grown, so that some of its data is older than its date. */
+  boolean hasGrownWaiting() {
+    return grownWaiting > 0;
   }
 
   long waitingBytes() {

@@ -435,7 +435,9 @@ final class FileTracker implements FileDeleter.Changes {
         path,
         known
             .withDelivered(isProven ? version : version.withFingerprint(0), home)
-            .withTimes(Math.min(now, known.changedMillis()), now)
+            .withTimes(
+                Math.min(now, known.changedMillis()),
+                !isCurrent && known.is(Mark.GROWN) ? known.grownSinceMillis(modifiedNanos) : now)
             .withFailures(isConfirmed(version) ? 0 : known.failures()));
   }
 

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
@@ -19,6 +20,7 @@ import java.util.stream.LongStream;
 record FolderBacklog(
     FolderSetting source,
     FileTally tally,
+    OptionalLong earliestUnpackedSeconds,
     FixedPieces fixed,
     SourceCheckpoint checkpoint,
     long nowMillis) {
@@ -37,7 +39,7 @@ record FolderBacklog(
         .setWaitingFiles(Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
         .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
         .setOldestAgeSeconds(waitedMillis() / 1_000)
-        .setEarliestWaiting(fixed.isEmpty() ? tally.earliestModified().orElse(0) : 0);
+        .setEarliestWaiting(fixed.isEmpty() ? earliestUnpackedSeconds.orElse(0) : 0);
   }
 
   /**
@@ -58,7 +60,7 @@ record FolderBacklog(
     long millis = ageMillis(packedSinceMillis);
     LongStream modified =
         LongStream.concat(
-            tally.earliestModified().stream(),
+            earliestUnpackedSeconds.stream(),
             packed.stream().mapToLong(one -> TimeUnit.NANOSECONDS.toSeconds(one.getModified())));
     return RemainingAge.newBuilder()
         .setPiece(piece)

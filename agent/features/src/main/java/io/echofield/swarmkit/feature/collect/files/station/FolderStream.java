@@ -27,6 +27,7 @@ final class FolderStream implements Closeable {
 
   private final FolderSetting source;
   private final SourceClock clock;
+  private final BacklogClock backlogClock;
   private final FixedPieces fixed;
   private final SourceFiles files;
   private final FileIndex index;
@@ -72,9 +73,13 @@ final class FolderStream implements Closeable {
             largeBytes,
             this::now);
     this.index = files.index();
+    this.backlogClock =
+        new BacklogClock(clocks, this::now, index, checkpoint.get().getBacklogOffset());
     this.tracker = new FileTracker(source, files);
     this.scanner = new FolderScanner(files, tracker, watcher);
-    this.chain = new PieceChain(source, checkpoint, fixed, clock, files, tracker, scanner, random);
+    this.chain =
+        new PieceChain(
+            source, checkpoint, fixed, clock, backlogClock, files, tracker, scanner, random);
     this.offers = new OfferRules(source, chain, fixed, files);
     this.receipts = new ReceiptHandler(chain, fixed, offers, files, tracker, scanner, random);
     try {
@@ -179,7 +184,8 @@ final class FolderStream implements Closeable {
   }
 
   FolderBacklog backlog() {
-    return new FolderBacklog(source, index.tally(), fixed, chain.saved(), now());
+    return new FolderBacklog(
+        source, index.tally(), backlogClock.earliestSeconds(), fixed, chain.saved(), now());
   }
 
   /** Returns the room for new files; empty if they may go to several disks. */

@@ -31,6 +31,7 @@ final class PieceChain implements ReportRuns {
   private final CheckpointFile checkpoint;
   private final FixedPieces fixed;
   private final SourceClock clock;
+  private final BacklogClock backlogClock;
   private final SourceFiles files;
   private final FileTracker tracker;
   private final FolderScanner scanner;
@@ -52,6 +53,7 @@ final class PieceChain implements ReportRuns {
       CheckpointFile checkpoint,
       FixedPieces fixed,
       SourceClock clock,
+      BacklogClock backlogClock,
       SourceFiles files,
       FileTracker tracker,
       FolderScanner scanner,
@@ -59,6 +61,7 @@ final class PieceChain implements ReportRuns {
     this.checkpoint = checkpoint;
     this.fixed = fixed;
     this.clock = clock;
+    this.backlogClock = backlogClock;
     this.files = files;
     this.tracker = tracker;
     this.scanner = scanner;
@@ -385,6 +388,7 @@ final class PieceChain implements ReportRuns {
     SourceCheckpoint.Builder next =
         checkpoint.withTimes(clock.times(producedMillis())).clearPiece();
     next.setReusesContent(reusesContent).clearSeries().addAllSeries(files.keepRules().series());
+    next.setBacklogOffset(backlogClock.offsetMillis());
     outstanding.ifPresent(next::setPiece);
     return next;
   }

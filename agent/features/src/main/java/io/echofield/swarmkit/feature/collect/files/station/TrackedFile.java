@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The tracked state of one file. Times use the source's own clock.
@@ -240,6 +241,15 @@ record TrackedFile(
             // Without a clock, nothing else shows that a header was filled in.
             .putInt(is(Mark.EDITED) ? 1 : 0);
     return Bytes.copyOf(SwarmHash.sha256().digest(facts.array())).longAt(0);
+  }
+
+  /**
+   * Returns since when the file has been longer than its version of this date, at the earliest.
+   * That version may have been packed long before its receipt or its carrier came.
+   */
+  long grownSinceMillis(long versionNanos) {
+    long laterMillis = TimeUnit.NANOSECONDS.toMillis(seen.modifiedNanos() - versionNanos);
+    return Math.max(waitingSinceMillis, changedMillis - Math.max(0, laterMillis));
   }
 
   /** Returns since when the file has had its present beginning. */

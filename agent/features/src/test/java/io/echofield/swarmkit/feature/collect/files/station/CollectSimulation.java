@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.cargo.Settling;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
@@ -57,6 +58,7 @@ final class CollectSimulation extends SimulatedPieces {
   boolean lossy;
   boolean sourceRemoved;
   long sentNotes;
+  long wallOffsetMillis;
   long largeBytes = LargeFiles.BYTES_MIN;
 
   /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
@@ -217,6 +219,25 @@ final class CollectSimulation extends SimulatedPieces {
     }
   }
 
+  /** Returns the station's wall clock, which is not set unless a test does that. */
+  long wallMillis() {
+    return wallOffsetMillis == 0 ? 0 : wallOffsetMillis + now;
+  }
+
+  private MachineClocks stationClocks() {
+    return new MachineClocks() {
+      @Override
+      public long monoMillis() {
+        return now;
+      }
+
+      @Override
+      public long wallMillis() {
+        return CollectSimulation.this.wallMillis();
+      }
+    };
+  }
+
   private void startMachines() {
     if (!station.running && !sourceRemoved) {
       station.running = true;
@@ -230,7 +251,7 @@ final class CollectSimulation extends SimulatedPieces {
                     disks,
                     state,
                     path -> true,
-                    () -> now,
+                    stationClocks(),
                     station.session + 1,
                     largeBytes,
                     random);
