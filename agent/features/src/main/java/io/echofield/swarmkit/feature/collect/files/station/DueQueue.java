@@ -61,6 +61,11 @@ final class DueQueue {
     queue.retain(item -> wanted.test(item.path()));
   }
 
+  /** Lets the next sweep begin with the path that is due first. */
+  void sort() {
+    queue.sort();
+  }
+
   long size() {
     return queue.size();
   }

@@ -91,6 +91,7 @@ final class FileTracker implements FileDeleter.Changes {
 
   // Replaced by reset().
   private DueQueue settling;
+  private boolean isInScanOrder;
   private ReadyQueue ready;
   private Optional<FileDeleter> deleter;
 
@@ -136,6 +137,7 @@ final class FileTracker implements FileDeleter.Changes {
     files.missing().reset();
     PathQueue.deleteAll(files.state());
     settling = new DueQueue(files.state(), "settling", source.settleMillis() / SWEEPS_PER_DELAY);
+    isInScanOrder = true;
     ready = new ReadyQueue(files.state());
     deleter = source.deletion().map(rule -> new FileDeleter(rule, files, this));
   }
@@ -161,6 +163,14 @@ final class FileTracker implements FileDeleter.Changes {
                   hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
               .withFailures(0);
         });
+  }
+
+  /** Restores the order of the waiting files if a scan has filled the queues. */
+  void afterScan() {
+    if (isInScanOrder) {
+      isInScanOrder = false;
+      settling.sort();
+    }
   }
 
   /** Records the present attributes of a path. */

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
 final class FolderScanner {
 
   // Minimum pauses between scans. A watched folder is scanned too, because the kernel does not
-  // report
-  // writes through a memory mapping, a hard link or another layer of a file system.
+  // report writes through a memory mapping, a hard link or another layer of a file system.
   private static final long POLL_MILLIS = 30_000;
   private static final long WATCHED_POLL_MILLIS = 45_000;
 
@@ -134,6 +133,7 @@ final class FolderScanner {
     Set<Integer> disks = mountedDisks();
     files.index().beginScan();
     scan("");
+    tracker.afterScan();
     disks.retainAll(mountedDisks());
     files.lossDetector().afterScan(start, complete, disks);
     entries = visits;

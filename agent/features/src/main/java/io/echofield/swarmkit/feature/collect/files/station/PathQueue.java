@@ -10,10 +10,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A first-in, first-out queue of paths that spills to disk. It is not durable: a scan of the folder
@@ -25,6 +29,10 @@ final class PathQueue {
 
   /** Number of items in a chunk. At most two chunks are in memory. */
   private static final int CHUNK_ITEMS = 512;
+
+  // A longer queue is divided into this many parts before it is sorted.
+  private static final int SORTED_ITEMS_MAX = 4_096;
+  private static final int SORT_PARTS = 16;
 
   private final FileTree tree;
   private final String name;
@@ -82,6 +90,43 @@ final class PathQueue {
         add(item);
       }
     }
+  }
+
+  /** Sorts the items by their numbers, in bounded memory. Equal ones keep their order. */
+  void sort() {
+    if (size() <= SORTED_ITEMS_MAX) {
+      List<Item> items = new ArrayList<>();
+      drainTo(items::add);
+      items.sort(Comparator.comparingLong(Item::value));
+      items.forEach(this::add);
+      return;
+    }
+    LongSummaryStatistics values = new LongSummaryStatistics();
+    retain(
+        item -> {
+          values.accept(item.value());
+          return true;
+        });
+    if (values.getMin() == values.getMax()) {
+      return;
+    }
+    long width = (values.getMax() - values.getMin()) / SORT_PARTS + 1;
+    List<PathQueue> parts =
+        IntStream.range(0, SORT_PARTS).mapToObj(i -> new PathQueue(tree, name + "." + i)).toList();
+    drainTo(item -> parts.get((int) ((item.value() - values.getMin()) / width)).add(item));
+    for (PathQueue part : parts) {
+      part.sort();
+      part.drainTo(this::add);
+      overflowed |= part.overflowed;
+    }
+  }
+
+  private void drainTo(Consumer<Item> action) {
+    retain(
+        item -> {
+          action.accept(item);
+          return false;
+        });
   }
 
   Optional<Item> peek() {

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.base.ArrivalLog;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.wire.collect.Room;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the base needs to tell until when data is complete, and when a station will be full. */
@@ -33,6 +36,22 @@ class OutlookTest extends SourceStory {
 
     reconnect();
     assertThat(sim.summary().getEarliestWaiting()).isZero();
+  }
+
+  @Test
+  void theOldestFileGoesFirstAfterARestart() {
+    List<String> paths = List.of("c", "b", "a");
+    sim.linkUp = false;
+    for (String path : paths) {
+      write(path, sim.randomBytes(2_000_000));
+      sim.run(60);
+    }
+    sim.station.stop(true);
+    Set<String> arrived = new LinkedHashSet<>();
+    sim.afterReport = sentMillis -> arrived.addAll(sim.collected.files().keySet());
+    reconnect();
+
+    assertThat(arrived).map(TreePaths::name).isEqualTo(paths);
   }
 
   private void logFor(long seconds) {
