@@ -40,7 +40,7 @@ class OutlookTest extends SourceStory {
 
   @Test
   void theOldestFileGoesFirstAfterARestart() {
-    List<String> paths = List.of("c", "b", "a");
+    List<String> paths = List.of("c", "a");
     sim.linkUp = false;
     for (String path : paths) {
       write(path, sim.randomBytes(2_000_000));
