@@ -74,7 +74,7 @@ class OutlookTest extends SourceStory {
         () -> {
           // Each 100 bytes are 10 s of the log.
           int home = sim.collected.files().get(CollectSimulation.HOME + "log").size();
-          long missingSeconds = (content("log").size() - home) / 10;
+          long missingSeconds = (content("log").size() - home) / 10L;
           assertThat(sim.summary().getOldestAgeSeconds()).isGreaterThan(missingSeconds - 20);
         };
     logFor(HOUR);
