@@ -38,6 +38,9 @@ final class PiecePlanner {
    */
   private static final long TIME_TOLERANCE_NANOS = 2_000_000_000L;
 
+  /** On a slow line, or with little budget left, pieces are small, and this many take long. */
+  private static final long OVERTAKEN_PIECES_MIN = 32;
+
   private final FileTree folder;
   private final LargeFiles large;
   private final FileTracker tracker;
@@ -94,13 +97,16 @@ final class PiecePlanner {
 
   /**
    * Returns a piece with the small files that have become ready while a large one is under way,
-   * which may take many visits. The receiver joins one file at a time, so they must fit into the
-   * piece.
+   * which may take many visits, or the budgets of several months. The receiver joins one file at a
+   * time, so they must fit into the piece.
    */
   private Optional<PlannedPiece> overtake(
       SourceCheckpoint checkpoint, int bytesMax, int fileBytesMax) {
     FileSegment unfinished = checkpoint.getUnfinished();
-    if (!checkpoint.getReusesContent() || !large.isLarge(unfinished.getSize())) {
+    boolean takesLong =
+        large.isLarge(unfinished.getSize())
+            || unfinished.getSize() >= OVERTAKEN_PIECES_MIN * fileBytesMax;
+    if (!checkpoint.getReusesContent() || !takesLong) {
       return Optional.empty();
     }
     PlannedPiece.Builder piece = begin(checkpoint);

@@ -14,6 +14,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a carrier gets first, and what the station reads while the carrier waits. */
 class LargeFilesTest {
@@ -152,6 +154,25 @@ class LargeFilesTest {
     assertThat(pathsIn(3)).containsExactly("film");
     assertArrives("film");
     assertThat(sim.base.receivedSources().get(0).getArrivedFiles()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"31, film", "32, log"})
+  void aSmallerFileIsOvertakenOnlyIfItNeedsManyPieces(int pieces, String second)
+      throws IOException {
+    station.largeBytes = Integer.MAX_VALUE;
+    restart();
+    write("first", 10);
+    waitSeconds(60);
+    sim.drive(sim.carriers.get(2), station, sim.base, station);
+    write("film", pieces * PIECE_BYTES);
+    waitSeconds(60);
+    assertThat(pathsIn(1)).containsExactly("film");
+    write("log", 1_000);
+    waitSeconds(60);
+
+    assertThat(pathsIn(2)).containsExactly(second);
+    assertThat(pathsIn(3)).containsExactly("film");
   }
 
   @Test
