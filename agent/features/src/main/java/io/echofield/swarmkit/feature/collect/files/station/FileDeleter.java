@@ -60,6 +60,9 @@ final class FileDeleter {
   /** The size of the largest recent file. */
   private long fileBytes;
 
+  /** The files of later pieces may be too new on the base to be in a backup. */
+  private long backedUpPiece = Long.MIN_VALUE;
+
   private boolean wantsRoom;
   private long askedMillis = Long.MAX_VALUE;
   private long activeMillis;
@@ -151,11 +154,20 @@ final class FileDeleter {
     return Math.min(aging.nextSweepMillis(), undeletable.nextSweepMillis());
   }
 
-  /**
-   * Deletes what is due after a receipt that applies, which may be weeks old if a carrier brought
-   * it.
-   */
+  /** Deletes what is due after a receipt that has come over a link. */
   void onReceipt() {
+    onCarriedReceipt(Long.MAX_VALUE);
+  }
+
+  /**
+   * Deletes what is due after a receipt that may be weeks old. The base signed it when the files
+   * arrived, and may have failed before its next backup. So a source that can make room keeps them
+   * until a further receipt.
+   *
+   * @param earlierPiece the last piece that was confirmed before this receipt
+   */
+  void onCarriedReceipt(long earlierPiece) {
+    backedUpPiece = deletesEarly() ? earlierPiece : Long.MAX_VALUE;
     askedMillis = Long.MAX_VALUE;
     deleteDue();
   }
@@ -167,8 +179,13 @@ final class FileDeleter {
         path -> {
           // A file that changed after it was queued has a newer entry.
           TrackedFile file = index.get(path);
-          if (isAging(file) && clock.getAsLong() >= dueMillis(file)) {
+          if (!isAging(file) || clock.getAsLong() < dueMillis(file)) {
+            return;
+          }
+          if (file.delivered().piece() <= backedUpPiece) {
             delete(path, uses);
+          } else {
+            aging.add(path, dueMillis(file));
           }
         });
     undeletable.sweep(clock.getAsLong(), path -> retry(path, uses));

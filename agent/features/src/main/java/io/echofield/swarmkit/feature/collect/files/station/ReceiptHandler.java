@@ -68,16 +68,20 @@ final class ReceiptHandler {
       return false;
     }
     offers.onCarriedHold(note.getReceipt().getHold());
-    accept(receiver, note.getReceipt());
+    long earlierPiece = chain.confirmed().getNumber();
+    apply(receiver, note.getReceipt());
+    tracker.deleter().ifPresent(deleter -> deleter.onCarriedReceipt(earlierPiece));
     chain.save(chain.changed().setSerial(random.nextLong()));
     return true;
   }
 
-  /**
-   * Applies a verified receipt that has a position. It answers the latest report over a link, or
-   * has passed {@link #acceptCarried}.
-   */
+  /** Applies a verified receipt that has a position, and answers the latest report over a link. */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
+    apply(receiver, receipt);
+    tracker.deleter().ifPresent(FileDeleter::onReceipt);
+  }
+
+  private void apply(Author receiver, PieceReceipt receipt) throws IOException {
     chain.setReusesContent(receipt.getReusesContent());
     tracker.ready().setRoom(receipt.getRoomBytes());
     resendAfterLateFailures(receipt);
@@ -112,7 +116,6 @@ final class ReceiptHandler {
     }
     files.losses().adopt(receipt.getUnknownPieces());
     files.losses().onReceipt(receipt.getFoundFiles());
-    tracker.deleter().ifPresent(FileDeleter::onReceipt);
   }
 
   /**

@@ -77,9 +77,8 @@ class CarryCrashTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void allDataArrivesOnceAndAllCarriersEndEmpty(long seed) throws IOException {
-    sim =
-        new CarrySimulation(
-            folder, seed, seed % 5 < 2 ? Deletion.WHEN_FULL : Deletion.after(600_000));
+    Deletion timed = new Deletion(seed % 5 == 2 ? 0 : 600_000, 600_000);
+    sim = new CarrySimulation(folder, seed, seed % 5 < 2 ? Deletion.WHEN_FULL : timed);
     if (hasLargeFiles) {
       makeFilesLarge();
     }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.carry.parcel.RecordingCargo;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -73,6 +74,39 @@ class OnlyCopyTest {
 
   private KnownSource row() {
     return sim.base.receivedSources().get(0);
+  }
+
+  /** Brings a picture of two days ago home, and its receipt back. */
+  private void deliverWithDeleteTrue() throws IOException {
+    sim = new CarrySimulation(folder.resolve("daily"), 1, Deletion.DAILY);
+    station = sim.stations.get(1);
+    drive = sim.carriers.get(2);
+    write("a");
+    sim.pass(60);
+    sim.pass(48 * 3_600);
+    sim.drive(drive, station, sim.base, station);
+    sim.pass(48 * 3_600);
+    assertThat(atHome()).containsExactly("a");
+  }
+
+  @Test
+  void deleteTrueWaitsForASecondCarriedReceipt() throws IOException {
+    deliverWithDeleteTrue();
+    assertThat(station.folder.files()).containsOnlyKeys("a");
+
+    sim.drive(drive, sim.base, station);
+    assertThat(station.folder.files()).isEmpty();
+  }
+
+  @Test
+  void aFileReachesTheSuccessorOfABaseWhoseLastReceiptWasUnderWay() throws IOException {
+    deliverWithDeleteTrue();
+    sim.replaceBase();
+    sim.pass(60);
+    assertThat(atHome()).isEmpty();
+
+    sim.drive(drive, sim.base, station, sim.base, station, sim.base);
+    assertThat(atHome()).containsExactly("a");
   }
 
   @Test
