@@ -95,6 +95,9 @@ public interface Sink extends AutoCloseable {
   /** Takes note that the registry has retired a source, and frees its incomplete data. */
   default void forget(SourceKey key) {}
 
+  /** Takes note that the registry has set aside the source of a removed station. */
+  default void onStationRemoved() {}
+
   @Override
   default void close() {}
 }

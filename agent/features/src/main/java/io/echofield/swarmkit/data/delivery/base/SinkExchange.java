@@ -176,7 +176,9 @@ public final class SinkExchange implements AutoCloseable {
 
   /** See {@link Sink#step}. */
   public long step() {
-    return sink.step();
+    long millis = sink.step();
+    registry.saveIfUrgent();
+    return millis;
   }
 
   /** Stops the downloads of sources that have fallen silent, and returns whether others remain. */
@@ -186,7 +188,7 @@ public final class SinkExchange implements AutoCloseable {
   }
 
   /** Removes the sources of one kind whose machines are not among the given members. */
-  void retainStations(SourceKind kind, Map<Author, NodeId> members) {
+  public void retainStations(SourceKind kind, Map<Author, NodeId> members) {
     stopIf(request -> !members.containsKey(request.author));
     Set<String> names = members.values().stream().map(NodeId::text).collect(Collectors.toSet());
     for (KnownSource known : registry.all()) {
@@ -194,6 +196,9 @@ public final class SinkExchange implements AutoCloseable {
         // Its incomplete file stays, because a carrier may have the rest.
         lastRequests.remove(SourceKey.of(known));
         registry.onStationRemoved(SourceKey.of(known));
+        if (!known.getRetired()) {
+          sink.onStationRemoved();
+        }
       }
     }
   }

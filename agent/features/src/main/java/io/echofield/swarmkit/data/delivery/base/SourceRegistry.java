@@ -319,7 +319,11 @@ public final class SourceRegistry {
   }
 
   public synchronized void recordUnreturned(SourceKey key, Unreturned files) {
-    put(edit(key).setUnreturned(files).build());
+    KnownSource.Builder known = edit(key);
+    if (known.hasAtRemoval()) {
+      known.getAtRemovalBuilder().setUnreturned(files);
+    }
+    put(known.setUnreturned(files).build());
   }
 
   public synchronized void recordArrival(SourceKey key, long files, long bytes) {

@@ -84,7 +84,7 @@ final class ArrivedFiles {
     if (!known.getForgetful()) {
       long lastLogged = lastLoggedPiece();
       boolean isOfFormerRelease = report.getFailuresKnownBefore() == 0;
-      boolean hasJoinedAgain = lastLogged > 0 && known.getArrivedBytes() == 0;
+      boolean hasJoinedAgain = (lastLogged > 0 || hasCount(known)) && known.getArrivedBytes() == 0;
       // With carriers, pieces run ahead of reports. Their order shows a restore instead.
       boolean haveBothGoneBack =
           !report.hasOrder()
@@ -129,15 +129,31 @@ final class ArrivedFiles {
    * Each file that waits may be one of them, and is not counted yet.
    */
   void countUnreturned() throws IOException {
-    long position = inbox.position().getNumber();
     KnownSource known = registry.get(key);
-    if (rewinds == 0
-        || !known.getForgetful()
-        || ReportedSummaries.isOutOfStep(known)
-        || isBlind(known.getSummary())) {
-      return;
+    if (rewinds > 0
+        && known.getForgetful()
+        && !ReportedSummaries.isOutOfStep(known)
+        && !isBlind(known.getSummary())) {
+      count(known, known.getSummary().getWaitingFiles());
     }
-    long waiting = known.getSummary().getWaitingFiles();
+  }
+
+  /** Records which files the collected folder has lost of a station that will not report again. */
+  void countOfRemovedStation() throws IOException {
+    KnownSource last = registry.get(key).getAtRemoval();
+    if (hasGoneBack() || ReportedSummaries.isOutOfStep(last) || hasCount(last)) {
+      long position = inbox.position().getNumber();
+      add(position, position, List.of());
+      count(last, 0);
+    }
+  }
+
+  private static boolean hasCount(KnownSource known) {
+    return known.getUnreturned().getLoss().getFiles() > 0;
+  }
+
+  private void count(KnownSource known, long waiting) throws IOException {
+    long position = inbox.position().getNumber();
     long told = known.getUnreturned().getLoss().getFiles();
     List<Long> listed = FoundFiles.missing(known);
     if (!isStale && missing.getFiles() - waiting <= told && listed.equals(listedAsDeleted)) {

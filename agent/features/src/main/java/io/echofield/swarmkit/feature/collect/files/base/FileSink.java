@@ -295,9 +295,12 @@ public final class FileSink implements Sink {
     try {
       for (KnownSource known : registry.all()) {
         SourceKey key = SourceKey.of(known);
-        if (SourceKind.of(known.getSummary()) == SourceKind.FILES
-            && !known.getRetired()
-            && store.arrived(key).hasGoneBack()) {
+        if (SourceKind.of(known.getSummary()) != SourceKind.FILES) {
+          continue;
+        }
+        if (known.hasAtRemoval()) {
+          store.arrived(key).countOfRemovedStation();
+        } else if (!known.getRetired() && store.arrived(key).hasGoneBack()) {
           registry.recordOutOfStep(key);
         }
       }
@@ -307,6 +310,11 @@ public final class FileSink implements Sink {
       return RETRY_MILLIS;
     }
     return Long.MAX_VALUE;
+  }
+
+  @Override
+  public void onStationRemoved() {
+    hasCheckedPositions = false;
   }
 
   @Override

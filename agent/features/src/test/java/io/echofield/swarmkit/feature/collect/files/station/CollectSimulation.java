@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.clock.MachineClocks;
+import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -175,6 +177,18 @@ final class CollectSimulation extends SimulatedPieces {
     arrivalLogs.erase();
     baseKey = new Author(randomBytes(6));
     registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
+  }
+
+  /** Stops the station, and lets the base know that it is no longer a member. */
+  void removeStation() {
+    sourceRemoved = true;
+    station.stop(false);
+    run(1);
+    base.run(
+        () -> {
+          receiver.retainStations(SourceKind.FILES, Map.of());
+          receiver.step();
+        });
   }
 
   Settling settling(Optional<Settling> earlier) throws IOException {

@@ -2,6 +2,10 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.feature.collect.status.SourceList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +77,42 @@ class ForgottenDeliveriesTest extends SourceStory {
     reconnect();
     assertThat(losses()).isEmpty();
     assertThat(lossesOnBase()).containsExactly("RESTORED 2 2..3");
+  }
+
+  @ParameterizedTest(name = "removed before the restore: {0}")
+  @ValueSource(booleans = {false, true})
+  void theBaseCountsThoseOfARemovedStationUntilANewerBackupIsPutBack(boolean isRemovedFirst) {
+    Runnable newer = sim.collected.backUp();
+    sim.linkUp = false;
+    if (isRemovedFirst) {
+      sim.removeStation();
+      assertThat(lossesOnBase()).isEmpty();
+    }
+    sim.restoreBase(baseBackup);
+    sim.removeStation();
+    assertThat(lossesOnBase()).containsExactly("RESTORED 3 2..4");
+    assertThat(
+            SourceList.of(
+                statusOnBase().withLedger(Set.of(), Map.of()), List.of(), name -> List.of()))
+        .singleElement()
+        .satisfies(row -> assertThat(row.text()).startsWith("3 files "));
+
+    sim.restoreBase(newer);
+    sim.removeStation();
+    assertThat(lossesOnBase()).isEmpty();
+  }
+
+  @Test
+  void whatARemovedStationStillHadLeavesTheCountWhenItJoinsAgain() {
+    sim.linkUp = false;
+    sim.restoreBase(sim.collected::erase);
+    sim.removeStation();
+    assertThat(lossesOnBase()).containsExactly("FORMER_DISK 4 1..4");
+
+    restoreStation(true);
+    sim.sourceRemoved = false;
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("FORMER_DISK 2 2..3");
   }
 
   @Test
