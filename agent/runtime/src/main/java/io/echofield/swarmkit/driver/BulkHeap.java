@@ -55,10 +55,12 @@ final class BulkHeap {
         TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS / 10);
       }
       options.setVMOption(FREE_MIN, String.valueOf(min));
-      options.setVMOption(FREE_MAX, String.valueOf(max));
+      // A heap that has only grown has the smaller share free. The larger would keep 4 MB more.
+      options.setVMOption(FREE_MAX, String.valueOf(min));
       for (int step = 0; free > max && step < SHRINK_STEPS; step++) {
         System.gc();
       }
+      options.setVMOption(FREE_MAX, String.valueOf(max));
       synchronized (this) {
         isEnlarged = false;
       }
