@@ -75,8 +75,8 @@ final class Journey implements AutoCloseable {
     type(name, "sync", "inbox", "--wait");
   }
 
-  /** Lets a van join at the base and drive off. Returns its cable to the base. */
-  FieldMachine.Cable sendVan(int megabits) throws IOException, InterruptedException {
+  /** Lets a van join at the base. Returns its cable to the base, which is plugged in. */
+  FieldMachine.Cable addVan(int megabits) throws IOException, InterruptedException {
     add(VAN, "");
     FieldMachine.Cable depot =
         FieldMachine.Cable.lay("depot", DEPOT_NETWORK, machine(BASE), machine(VAN), megabits);
@@ -92,10 +92,19 @@ final class Journey implements AutoCloseable {
         "nearby,carry=50GB",
         "--link",
         "mqtts://" + DEPOT_NETWORK + ".1");
-    type(BASE, "task", "add", "notify", "--param", "text=goodbye", "--on", VAN, "--wait");
-    depot.setPluggedIn(false);
-    TimeUnit.SECONDS.sleep(DRIVING_SECONDS);
+    syncVan();
     return depot;
+  }
+
+  /** Waits until the van has all tasks of the base. */
+  void syncVan() throws IOException, InterruptedException {
+    type(BASE, "task", "add", "notify", "--param", "text=goodbye", "--on", VAN, "--wait");
+  }
+
+  /** Unplugs the van, and waits for the time of a journey. */
+  static void driveOff(FieldMachine.Cable cable) throws IOException, InterruptedException {
+    cable.setPluggedIn(false);
+    TimeUnit.SECONDS.sleep(DRIVING_SECONDS);
   }
 
   /** Returns an unplugged cable between station and van. */

@@ -81,7 +81,7 @@ final class VanStop implements Benchmark {
     try (Journey journey = new Journey(home, build)) {
       files.write(journey.camera());
       journey.start();
-      FieldMachine.Cable unused = journey.sendVan(megabits);
+      Journey.driveOff(journey.addVan(megabits));
       plugIn(journey.fieldCable(megabits), seconds);
       return List.of(new Measurement(TAKEN, journey.bytesOnVan() / 1e6));
     }
