@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum HistoryGap {
   ASKING("It is being fetched from NODE. Try again in a moment."),
   NO_ANSWER(
-      "NODE is reachable, but does not answer."
+      "NODE is reachable, but does not answer. Its link may be slow, or lose messages."
           + " Earlier versions neither send nor forward history. Update NODE and any gateway"
           + " on the way, or view the history there."),
   EARLIER_RELEASE(
