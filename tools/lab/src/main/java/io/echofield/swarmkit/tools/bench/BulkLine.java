@@ -25,7 +25,7 @@ final class BulkLine implements Benchmark {
       new BenchParameter(
           "idle-seconds", "pause before RAM is measured; 0 skips that", 30, 0, 3_600);
 
-  private static final BenchParameter WAYS =
+  static final BenchParameter WAYS =
       new BenchParameter("ways", "the sum of 1 for collect, 2 for put and 4 for get", 7, 1, 7);
   private static final List<String> WAY_NAMES = List.of("collect", "file put", "file get");
   private static final long FILE_BYTES_MAX = 20_000_000;

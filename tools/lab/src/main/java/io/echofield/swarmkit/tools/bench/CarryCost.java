@@ -33,22 +33,24 @@ final class CarryCost implements Benchmark {
   private static final double GOAL = 4;
 
   private enum Way {
-    VAN(1, "van", CarryRun::collectByVan),
-    DRIVE(2, "drive", CarryRun::collectByDrive),
-    PUT(4, "file put by drive", CarryRun::putByDrive),
-    GET(8, "file get by drive", CarryRun::getByDrive),
-    PUT_BY_VAN(16, "file put by van", CarryRun::putByVan),
-    GET_BY_VAN(32, "file get by van", CarryRun::getByVan);
+    VAN(1, "van", true, CarryRun::collectByVan),
+    DRIVE(2, "drive", false, CarryRun::collectByDrive),
+    PUT(4, "file put by drive", false, CarryRun::putByDrive),
+    GET(8, "file get by drive", false, CarryRun::getByDrive),
+    PUT_BY_VAN(16, "file put by van", true, CarryRun::putByVan),
+    GET_BY_VAN(32, "file get by van", true, CarryRun::getByVan);
 
     private final int bit;
     private final String text;
+    private final boolean hasVan;
 
     @SuppressWarnings("ImmutableEnumChecker") // A method reference has no state.
     private final CarryRun.Delivery delivery;
 
-    Way(int bit, String text, CarryRun.Delivery delivery) {
+    Way(int bit, String text, boolean hasVan, CarryRun.Delivery delivery) {
       this.bit = bit;
       this.text = text;
+      this.hasVan = hasVan;
       this.delivery = delivery;
     }
   }
@@ -98,7 +100,7 @@ final class CarryCost implements Benchmark {
     List<BenchTarget> targets = new ArrayList<>();
     for (Way way : ways) {
       targets.add(target(way, CollectRun.STATION_CPU, direct, CollectRun.STATION_CPU));
-      if (way == Way.VAN || way == Way.PUT_BY_VAN || way == Way.GET_BY_VAN) {
+      if (way.hasVan) {
         targets.add(target(way, CarryRun.VAN_LOADS, direct, CollectRun.BASE_CPU));
         targets.add(target(way, CarryRun.VAN_UNLOADS, direct, CollectRun.STATION_CPU));
       }

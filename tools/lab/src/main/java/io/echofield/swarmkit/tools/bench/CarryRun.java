@@ -13,18 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** One delivery by van or drive for {@link CarryCost}, with its CPU time and RAM. */
 final class CarryRun {
   static final Metric VAN_LOADS = new Metric("CPU time of the van, loading", "s", LOWER);
   static final Metric VAN_UNLOADS = new Metric("CPU time of the van, unloading", "s", LOWER);
 
-  private static final String SINGLE_FILE = "archive.JPG";
   private static final int SETTLE_SECONDS = 3;
-
-  /** The last parcel may be smaller than the labels of all others. */
-  private static final int LAST_PARCEL_SECONDS = 2;
 
   private final Journey journey;
   private final FileBatch files;
@@ -74,20 +69,20 @@ final class CarryRun {
 
   void putByVan() throws IOException, InterruptedException {
     FieldMachine.Cable depot = journey.addVan(0);
-    RandomFile.write(fileOnBase(), files.bytes());
+    RandomFile.write(journey.fileOnBase(), files.bytes());
     begin();
     long vanNanos = cpuNanos(Journey.VAN);
     put("--via", Journey.VAN);
     awaitLoad(vanNanos);
     Journey.driveOff(depot);
-    unload(journey.fieldCable(0), () -> Files.exists(fileOnStation()));
+    unload(journey.fieldCable(0), () -> Files.exists(journey.fileOnStation()));
     end();
-    RandomFile.verify(fileOnStation(), files.bytes());
+    RandomFile.verify(journey.fileOnStation(), files.bytes());
   }
 
   void getByVan() throws IOException, InterruptedException {
     FieldMachine.Cable depot = journey.addVan(0);
-    RandomFile.write(fileOnStation(), files.bytes());
+    RandomFile.write(journey.fileOnStation(), files.bytes());
     begin();
     get();
     journey.syncVan();
@@ -97,7 +92,7 @@ final class CarryRun {
     // Repeating the command saves the file.
     get("--wait");
     end();
-    RandomFile.verify(fileOnBase(), files.bytes());
+    RandomFile.verify(journey.fileOnBase(), files.bytes());
   }
 
   private void loadAtStation() throws IOException, InterruptedException {
@@ -109,9 +104,7 @@ final class CarryRun {
   }
 
   private void awaitLoad(long vanStartNanos) throws IOException, InterruptedException {
-    Wait.until(
-        "the van has all", AgentPair.WAIT_MILLIS_MAX, () -> journey.bytesOnVan() >= files.bytes());
-    TimeUnit.SECONDS.sleep(LAST_PARCEL_SECONDS);
+    journey.awaitLoad(files.bytes());
     addCpu(VAN_LOADS, Journey.VAN, vanStartNanos);
   }
 
@@ -136,24 +129,25 @@ final class CarryRun {
   }
 
   void putByDrive() throws IOException, InterruptedException {
-    RandomFile.write(fileOnBase(), files.bytes());
+    RandomFile.write(journey.fileOnBase(), files.bytes());
     beginWithDrive();
     put();
     takeDriveTo(Journey.BASE, Journey.STATION);
-    Wait.until("all has arrived", AgentPair.WAIT_MILLIS_MAX, () -> Files.exists(fileOnStation()));
+    Wait.until(
+        "all has arrived", AgentPair.WAIT_MILLIS_MAX, () -> Files.exists(journey.fileOnStation()));
     end();
-    RandomFile.verify(fileOnStation(), files.bytes());
+    RandomFile.verify(journey.fileOnStation(), files.bytes());
   }
 
   void getByDrive() throws IOException, InterruptedException {
-    RandomFile.write(fileOnStation(), files.bytes());
+    RandomFile.write(journey.fileOnStation(), files.bytes());
     beginWithDrive();
     get();
     takeDriveTo(Journey.BASE, Journey.STATION, Journey.BASE);
     // Repeating the command saves the file.
     get();
     end();
-    RandomFile.verify(fileOnBase(), files.bytes());
+    RandomFile.verify(journey.fileOnBase(), files.bytes());
   }
 
   /** Station and base seal their parcels after a first round trip. */
@@ -168,37 +162,15 @@ final class CarryRun {
     }
   }
 
-  private Path fileOnBase() {
-    return home.resolve(SINGLE_FILE);
-  }
-
-  private Path fileOnStation() {
-    return journey.stationFiles().resolve(SINGLE_FILE);
-  }
-
   private void put(String... options) throws IOException, InterruptedException {
-    order(
-        List.of(
-            "file",
-            "put",
-            "" + fileOnBase(),
-            "--on",
-            Journey.STATION,
-            "--to",
-            "" + fileOnStation()),
-        options);
+    long before = CommandCollector.endedChildrenNanos();
+    journey.put(options);
+    commandNanos += CommandCollector.endedChildrenNanos() - before;
   }
 
   private void get(String... options) throws IOException, InterruptedException {
-    order(
-        List.of("file", "get", Journey.STATION, "" + fileOnStation(), "--to", "" + fileOnBase()),
-        options);
-  }
-
-  private void order(List<String> command, String... options)
-      throws IOException, InterruptedException {
     long before = CommandCollector.endedChildrenNanos();
-    journey.order(Stream.concat(command.stream(), Stream.of(options)).toArray(String[]::new));
+    journey.get(options);
     commandNanos += CommandCollector.endedChildrenNanos() - before;
   }
 

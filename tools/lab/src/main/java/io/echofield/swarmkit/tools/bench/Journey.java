@@ -26,6 +26,10 @@ final class Journey implements AutoCloseable {
   static final String FIELD_NETWORK = "198.51.100";
 
   private static final String DEPOT_NETWORK = "192.0.2";
+  private static final String SINGLE_FILE = "archive.JPG";
+
+  /** The last parcel may be smaller than the labels of all others. */
+  private static final int LAST_PARCEL_SECONDS = 2;
 
   /** By then van and station know that they are cut off. */
   private static final int DRIVING_SECONDS = 45;
@@ -134,10 +138,31 @@ final class Journey implements AutoCloseable {
     machine(name).run(command(name, words));
   }
 
+  Path fileOnBase() {
+    return folder.resolve(SINGLE_FILE);
+  }
+
+  Path fileOnStation() {
+    return stationFiles().resolve(SINGLE_FILE);
+  }
+
+  void put(String... options) throws IOException, InterruptedException {
+    order(
+        List.of("file", "put", "" + fileOnBase(), "--on", STATION, "--to", "" + fileOnStation()),
+        options);
+  }
+
+  void get(String... options) throws IOException, InterruptedException {
+    order(
+        List.of("file", "get", STATION, "" + fileOnStation(), "--to", "" + fileOnBase()), options);
+  }
+
   /** Runs a command on the base that may exit with 2, because the station is away. */
-  void order(String... words) throws IOException, InterruptedException {
+  private void order(List<String> words, String... options)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\" || [ $? = 2 ]", "sh"));
-    command.addAll(command(BASE, words));
+    command.addAll(command(BASE, words.toArray(String[]::new)));
+    command.addAll(List.of(options));
     machine(BASE).run(command);
   }
 
@@ -146,6 +171,16 @@ final class Journey implements AutoCloseable {
     command.addAll(List.of(words));
     command.addAll(List.of("--config", folder.resolve(name + ".yaml").toString()));
     return command;
+  }
+
+  void awaitLoad(long bytes) throws IOException, InterruptedException {
+    Wait.until("the van has all", AgentPair.WAIT_MILLIS_MAX, () -> bytesOnVan() >= bytes);
+    TimeUnit.SECONDS.sleep(LAST_PARCEL_SECONDS);
+  }
+
+  /** Returns how much the station has written of a put file, under any name. */
+  long bytesOnStation() {
+    return Stream.of(stationFiles().toFile().listFiles()).mapToLong(File::length).sum();
   }
 
   long bytesOnVan() {

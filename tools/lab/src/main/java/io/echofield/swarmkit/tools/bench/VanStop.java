@@ -20,21 +20,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
-/** Measures what a short stop of a van takes from a station, beside rsync. */
+/** Measures what a short stop of a van moves from or to a station, beside rsync. */
 final class VanStop implements Benchmark {
   private static final BenchParameter SECONDS =
       new BenchParameter("seconds", "length of the stop", 60, 5, 3_600);
   private static final BenchParameter MEGABITS =
       new BenchParameter("megabits", "speed of the cable, in Mbit/s", 100, 1, 10_000);
   private static final Metric TAKEN = new Metric("taken", "MB", Metric.Better.HIGHER);
-  private static final String WORKLOAD = "one stop";
   private static final long FILE_BYTES = 4_000_000;
   private static final double GOAL = 0.8;
 
   /** Tries again until the daemon listens and the cable is in. */
   private static final String RSYNC_SCRIPT =
       "until rsync --archive --fsync \"$1\" \"$2\"; do sleep 0.1; done";
+
+  private static final List<Way> WAYS =
+      List.of(
+          new Way(1, "collect", VanStop::collect, Journey::bytesOnVan),
+          new Way(2, "file put", VanStop::put, Journey::bytesOnStation),
+          new Way(4, "file get", VanStop::get, Journey::bytesOnVan));
+
+  /** What happens before the van leaves the base. */
+  private interface Preparation {
+    void make(Journey journey, FileBatch files, Path home) throws IOException, InterruptedException;
+  }
+
+  private record Way(
+      int bit, String name, Preparation preparation, ToLongFunction<Journey> bytes) {}
 
   @Override
   public String name() {
@@ -43,12 +57,12 @@ final class VanStop implements Benchmark {
 
   @Override
   public String description() {
-    return "How much a van takes from a station in a short stop, compared with rsync. Needs root.";
+    return "How much a van and a station exchange in a short stop, compared with rsync. Needs root.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(SECONDS, MEGABITS);
+    return List.of(SECONDS, MEGABITS, BulkLine.WAYS);
   }
 
   @Override
@@ -57,34 +71,63 @@ final class VanStop implements Benchmark {
     int seconds = values.getInt(SECONDS);
     int megabits = values.getInt(MEGABITS);
     FileBatch files = FileBatch.ofTotal(125_000L * megabits * seconds, FILE_BYTES, ".JPG");
+    List<Way> chosen =
+        WAYS.stream().filter(way -> (values.getInt(BulkLine.WAYS) & way.bit()) != 0).toList();
     List<Trial> trials = new ArrayList<>();
-    for (Build build : Build.all()) {
-      trials.add(
-          new Trial(WORKLOAD, build.side(), home -> stop(home, build, files, megabits, seconds)));
+    for (Way way : chosen) {
+      for (Build build : Build.all()) {
+        trials.add(
+            new Trial(
+                way.name(),
+                build.side(),
+                home -> stop(home, build, way, files, megabits, seconds)));
+      }
     }
     if (!Rsync.isInstalled()) {
       return new Plan(0, trials, List.of(), Map.of(), Rsync.MISSING, List.of());
     }
+    String first = chosen.get(0).name();
     trials.add(
-        new Trial(WORKLOAD, Rsync.PROGRAM, home -> stopWithRsync(home, files, megabits, seconds)));
-    BenchTarget target =
-        BenchTarget.relative(
-            GOAL,
-            new Series(WORKLOAD, Trial.OURS, TAKEN),
-            new Series(WORKLOAD, Rsync.PROGRAM, TAKEN));
-    return new Plan(0, trials, List.of(target), Map.of(Rsync.PROGRAM, Rsync.version()));
+        new Trial(first, Rsync.PROGRAM, home -> stopWithRsync(home, files, megabits, seconds)));
+    Series rsync = new Series(first, Rsync.PROGRAM, TAKEN);
+    List<BenchTarget> targets =
+        chosen.stream()
+            .map(
+                way -> BenchTarget.relative(GOAL, new Series(way.name(), Trial.OURS, TAKEN), rsync))
+            .toList();
+    return new Plan(0, trials, targets, Map.of(Rsync.PROGRAM, Rsync.version()));
   }
 
   private static List<Measurement> stop(
-      Path home, Build build, FileBatch files, int megabits, int seconds)
+      Path home, Build build, Way way, FileBatch files, int megabits, int seconds)
       throws IOException, InterruptedException {
     try (Journey journey = new Journey(home, build)) {
-      files.write(journey.camera());
       journey.start();
-      Journey.driveOff(journey.addVan(megabits));
+      FieldMachine.Cable depot = journey.addVan(0);
+      way.preparation().make(journey, files, home);
+      Journey.driveOff(depot);
       plugIn(journey.fieldCable(megabits), seconds);
-      return List.of(new Measurement(TAKEN, journey.bytesOnVan() / 1e6));
+      return List.of(new Measurement(TAKEN, way.bytes().applyAsLong(journey) / 1e6));
     }
+  }
+
+  private static void collect(Journey journey, FileBatch files, Path home) throws IOException {
+    files.write(home);
+    files.move(home, journey.camera());
+  }
+
+  private static void put(Journey journey, FileBatch files, Path home)
+      throws IOException, InterruptedException {
+    RandomFile.write(journey.fileOnBase(), files.bytes());
+    journey.put("--via", Journey.VAN);
+    journey.awaitLoad(files.bytes());
+  }
+
+  private static void get(Journey journey, FileBatch files, Path home)
+      throws IOException, InterruptedException {
+    RandomFile.write(journey.fileOnStation(), files.bytes());
+    journey.get();
+    journey.syncVan();
   }
 
   private static List<Measurement> stopWithRsync(
