@@ -104,20 +104,24 @@ class CarryIT {
     await("the van has the put and two receipts", TIMEOUT)
         .until(
             () ->
-                withoutHealth(parcels(vanFolder())) == 3
+                withoutHealth(parcels(vanFolder())).size() == 3
                     && bytesOnVan() / 100_000 == 1
                     && status(VAN, second).equals("open"));
 
     driveTo(stationPort);
     awaitCopy("second.tar", "maps/second.tar");
-    await("the picture is deleted", TIMEOUT)
-        .until(() -> Files.notExists(folder.resolve("camera/1.jpg")));
     await("the van has only the report", TIMEOUT)
         .until(
             () ->
-                withoutHealth(parcels(vanFolder())) == 1
+                withoutHealth(parcels(vanFolder())).size() == 1
                     && status(VAN, get).equals("done")
                     && status(VAN, second).equals("done"));
+
+    assertThat(folder.resolve("camera/1.jpg")).as("after the first receipt").exists();
+
+    exchangeOnlyParcel(fleet.port());
+    exchangeOnlyParcel(stationPort);
+    assertThat(folder.resolve("camera")).isEmptyDirectory();
 
     driveTo(fleet.port());
     await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
@@ -152,12 +156,13 @@ class CarryIT {
     insert(STATION);
     assertThat(folder.resolve("maps/new.tar")).hasSameBinaryContentAs(folder.resolve("new.tar"));
     assertThat(folder.resolve("maps/wrong.tar")).doesNotExist();
-    assertThat(folder.resolve("camera")).isEmptyDirectory();
+    assertThat(folder.resolve("camera/1.jpg")).as("after the first receipt").exists();
 
     insert(BASE);
     assertThat(status(BASE, put)).isEqualTo("done");
     awaitFetched(get, "maps/survey.csv");
     insert(STATION);
+    assertThat(folder.resolve("camera")).isEmptyDirectory();
     insert(BASE);
     assertThat(status(BASE, get)).isEqualTo("done");
     assertThat(parcels(folder.resolve("drive"))).isEmpty();
@@ -249,6 +254,18 @@ class CarryIT {
     }
   }
 
+  /**
+   * Drives on, and waits until the van has got a receipt for its report, or the other way round.
+   */
+  private void exchangeOnlyParcel(int port) throws Exception {
+    List<Path> before = withoutHealth(parcels(vanFolder()));
+    driveTo(port);
+    await("the van has the answer", TIMEOUT)
+        .until(
+            () -> withoutHealth(parcels(vanFolder())),
+            now -> now.size() == 1 && !now.equals(before));
+  }
+
   private void driveTo(int port) throws Exception {
     fleet.stop(VAN);
     Path config = fleet.file(VAN, "config.yaml");
@@ -313,20 +330,20 @@ class CarryIT {
     return parcels(vanFolder()).stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
-  /** Counts a van's parcels. When the station adds its health depends on how long it has run. */
-  private static int withoutHealth(List<Path> parcels) throws IOException {
-    int count = 0;
+  /** When the station adds its health depends on how long it has run. */
+  private static List<Path> withoutHealth(List<Path> parcels) throws IOException {
+    List<Path> others = new ArrayList<>();
     for (Path parcel : parcels) {
       try {
-        count +=
-            Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("sealed/health.report")
-                ? 0
-                : 1;
+        if (!Files.readString(parcel, StandardCharsets.ISO_8859_1)
+            .contains("sealed/health.report")) {
+          others.add(parcel);
+        }
       } catch (NoSuchFileException e) {
         // The van has just deleted it.
       }
     }
-    return count;
+    return others;
   }
 
   private static List<Path> parcels(Path carrier) throws IOException {

@@ -69,8 +69,11 @@ class DataUnderWayIT extends WithEarlierRelease {
       growLog();
       insertDrive(station);
       awaitPut("first-van.tar");
-      awaitDeleted("first.mp4");
       awaitWaitingMessages(0);
+      assertThat(camera("first.mp4")).as("after the first receipt").exists();
+      insertDrive(base);
+      insertDrive(station);
+      awaitDeleted("first.mp4");
       roundTrip("second", then, now);
 
       switchTo(then, linkTo(basePort));
@@ -167,14 +170,15 @@ class DataUnderWayIT extends WithEarlierRelease {
     growLog();
     awaitWaitingMessages(3);
     assertThat(camera(trip + "-drive.jpg")).exists();
+    long waitingBytes = waitingCameraBytes();
     insertDrive(station);
     awaitPut(trip + "-drive.tar");
-    awaitDeleted(trip + "-drive.jpg");
+    awaitConfirmed(trip + "-drive.jpg", waitingBytes - SMALL_BYTES);
     awaitWaitingMessages(2);
     assertThat(camera(trip + "-van.jpg")).exists();
 
     Lab.Node van = startVanAt(stationPort);
-    awaitDeleted(trip + "-van.jpg");
+    awaitConfirmed(trip + "-van.jpg", waitingBytes - 2 * SMALL_BYTES);
     awaitWaitingMessages(1);
     awaitOnVan(trip + "-van.tar", false);
     awaitOnVan(trip + ".mp4", true);
@@ -390,6 +394,24 @@ class DataUnderWayIT extends WithEarlierRelease {
               .orElse(collected(name));
       assertThat(Files.mismatch(kept, original)).as(name).isEqualTo(-1);
     }
+  }
+
+  /** The previous release deletes a file on its first receipt, and this one on the second. */
+  private void awaitConfirmed(String name, long waitingBytesMax) {
+    if (program.equals(then)) {
+      awaitDeleted(name);
+    } else {
+      await(name + " is confirmed", Lab.START_MAX)
+          .until(() -> waitingCameraBytes() <= waitingBytesMax);
+      assertThat(camera(name)).exists();
+    }
+  }
+
+  private long waitingCameraBytes() throws IOException {
+    return station.ask("file.list", Map.of()).docs("sources").stream()
+        .filter(row -> row.text("source").equals("camera"))
+        .mapToLong(row -> row.number("waiting_bytes"))
+        .sum();
   }
 
   private void awaitDeleted(String name) {

@@ -60,9 +60,7 @@ final class FileDeleter {
   /** The size of the largest recent file. */
   private long fileBytes;
 
-  /** The files of later pieces may be too new on the base to be in a backup. */
   private long backedUpPiece = Long.MIN_VALUE;
-
   private boolean wantsRoom;
   private long askedMillis = Long.MAX_VALUE;
   private long activeMillis;
@@ -128,7 +126,11 @@ final class FileDeleter {
     if (now >= nextRecheckMillis()) {
       recheckKept();
     }
-    wantsRoom = deletesEarly() && disks.lastMounted().stream().anyMatch(this::mustMakeRoom);
+    wantsRoom =
+        deletesEarly()
+            ? disks.lastMounted().stream().anyMatch(this::mustMakeRoom)
+            : now >= aging.nextSweepMillis()
+                && disks.lastMounted().stream().anyMatch(disk -> disks.needsRoom(disk, fileBytes));
     if (wantsRoom) {
       askedMillis = Math.min(askedMillis, now);
       if (now >= askedMillis + RECEIPT_MILLIS_MAX) {
@@ -154,20 +156,14 @@ final class FileDeleter {
     return Math.min(aging.nextSweepMillis(), undeletable.nextSweepMillis());
   }
 
-  /** Deletes what is due after a receipt that has come over a link. */
-  void onReceipt() {
-    onCarriedReceipt(Long.MAX_VALUE);
-  }
-
   /**
-   * Deletes what is due after a receipt that may be weeks old. The base signed it when the files
-   * arrived, and may have failed before its next backup. So a source that can make room keeps them
-   * until a further receipt.
+   * Deletes what is due after a new receipt.
    *
-   * @param earlierPiece the last piece that was confirmed before this receipt
+   * @param backedUpPiece the files of later pieces stay while their disk has room. A carrier's
+   *     receipt is as old as its journey, and the base may have failed before its next backup.
    */
-  void onCarriedReceipt(long earlierPiece) {
-    backedUpPiece = deletesEarly() ? earlierPiece : Long.MAX_VALUE;
+  void onReceipt(long backedUpPiece) {
+    this.backedUpPiece = backedUpPiece;
     askedMillis = Long.MAX_VALUE;
     deleteDue();
   }
@@ -182,7 +178,7 @@ final class FileDeleter {
           if (!isAging(file) || clock.getAsLong() < dueMillis(file)) {
             return;
           }
-          if (file.delivered().piece() <= backedUpPiece) {
+          if (mayDeleteDue(path, file)) {
             delete(path, uses);
           } else {
             aging.add(path, dueMillis(file));
@@ -194,6 +190,12 @@ final class FileDeleter {
     }
     wantsRoom = false;
     recordDeleted();
+  }
+
+  /** A source that deletes early leaves a full disk to {@link #makeRoom}, which keeps the order. */
+  private boolean mayDeleteDue(String path, TrackedFile file) {
+    return file.delivered().piece() <= backedUpPiece
+        || (!deletesEarly() && disks.needsRoom(disks.diskOf(path), fileBytes));
   }
 
   /**
@@ -257,7 +259,7 @@ final class FileDeleter {
     if (file.queue() != Stage.UNDELETABLE) {
       return;
     }
-    if (clock.getAsLong() >= dueMillis(file)) {
+    if (clock.getAsLong() >= dueMillis(file) && mayDeleteDue(path, file)) {
       delete(path, uses);
       return;
     }

@@ -230,6 +230,7 @@ final class PieceChain implements ReportRuns {
     fixed.add(
         outstanding.orElseThrow().toBuilder()
             .setWaitingSince(index.tally().oldestMillis(clock.now()))
+            .setConfirmedBefore(confirmed().getNumber())
             .build());
     complete(changed().setConfirmed(confirmed()), receiver);
   }

@@ -68,17 +68,27 @@ final class ReceiptHandler {
       return false;
     }
     offers.onCarriedHold(note.getReceipt().getHold());
-    long earlierPiece = chain.confirmed().getNumber();
+    long backedUpPiece = confirmedAJourneyBefore(note);
     apply(receiver, note.getReceipt());
-    tracker.deleter().ifPresent(deleter -> deleter.onCarriedReceipt(earlierPiece));
+    tracker.deleter().ifPresent(deleter -> deleter.onReceipt(backedUpPiece));
     chain.save(chain.changed().setSerial(random.nextLong()));
     return true;
+  }
+
+  /**
+   * Returns the last piece whose receipt was here before the report or piece left that this receipt
+   * answers. A further receipt alone shows nothing: two carriers may have left the base together.
+   */
+  private long confirmedAJourneyBefore(CollectNote note) throws IOException {
+    return note.getSerial() == chain.serial()
+        ? chain.confirmed().getNumber()
+        : fixed.get(note.getReceipt().getPosition().getNumber()).getConfirmedBefore();
   }
 
   /** Applies a verified receipt that has a position, and answers the latest report over a link. */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
     apply(receiver, receipt);
-    tracker.deleter().ifPresent(FileDeleter::onReceipt);
+    tracker.deleter().ifPresent(deleter -> deleter.onReceipt(Long.MAX_VALUE));
   }
 
   private void apply(Author receiver, PieceReceipt receipt) throws IOException {

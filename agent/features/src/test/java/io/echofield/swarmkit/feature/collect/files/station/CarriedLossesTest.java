@@ -125,7 +125,7 @@ class CarriedLossesTest {
 
   @Test
   void aLossIsAnEstimateAndStaysIfTheBaseCatchesUpBySkipping() throws IOException {
-    sim.drive(van, station);
+    sim.drive(van, station, sim.base, station);
     StreamPosition delivered = station.stream.chain().confirmed();
     for (PieceReceipt.Builder receipt :
         List.of(

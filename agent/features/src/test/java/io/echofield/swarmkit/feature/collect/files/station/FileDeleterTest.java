@@ -120,6 +120,21 @@ class FileDeleterTest extends SourceStory {
   }
 
   @Test
+  void withoutALinkADueFileStaysUntilItsDiskNeedsRoom() {
+    delete(Deletion.after(600_000));
+    take("confirmed");
+    sim.run(60);
+    sim.linkUp = false;
+    sim.run(HOUR);
+    assertThat(sim.folder.files()).hasSize(1);
+
+    holdAtMost(1);
+    take("new");
+    sim.run(120);
+    assertThat(sim.folder.files()).containsOnlyKeys("new");
+  }
+
+  @Test
   void aDatabaseThatIsOpenedForEachRowIsNotDeletedEarly() {
     delete(Deletion.DAILY);
     write("db", Bytes.copyOf("SQLite format 3\0".getBytes(StandardCharsets.UTF_8)));

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parcels that the base cannot store in their turn, and what its row says of them. */
@@ -76,31 +77,81 @@ class OnlyCopyTest {
     return sim.base.receivedSources().get(0);
   }
 
-  /** Brings a picture of two days ago home, and its receipt back. */
-  private void deliverWithDeleteTrue() throws IOException {
-    sim = new CarrySimulation(folder.resolve("daily"), 1, Deletion.DAILY);
+  static List<Deletion> timedRules() {
+    return List.of(Deletion.DAILY, Deletion.after(3_600_000));
+  }
+
+  /** Brings a picture of two days ago home. */
+  private void deliver(Deletion rule) throws IOException {
+    sim = new CarrySimulation(folder.resolve("timed"), 1, rule);
     station = sim.stations.get(1);
     drive = sim.carriers.get(2);
+    other = sim.carriers.get(3);
     write("a");
     sim.pass(60);
     sim.pass(48 * 3_600);
-    sim.drive(drive, station, sim.base, station);
-    sim.pass(48 * 3_600);
+    sim.drive(drive, station, sim.base);
     assertThat(atHome()).containsExactly("a");
   }
 
-  @Test
-  void deleteTrueWaitsForASecondCarriedReceipt() throws IOException {
-    deliverWithDeleteTrue();
+  private void deliverAndConfirm(Deletion rule) throws IOException {
+    deliver(rule);
+    sim.drive(drive, station);
+    sim.pass(48 * 3_600);
+  }
+
+  @ParameterizedTest
+  @MethodSource("timedRules")
+  void aDueFileWaitsForASecondCarriedReceipt(Deletion rule) throws IOException {
+    deliverAndConfirm(rule);
     assertThat(station.folder.files()).containsOnlyKeys("a");
 
     sim.drive(drive, sim.base, station);
     assertThat(station.folder.files()).isEmpty();
   }
 
+  @ParameterizedTest
+  @MethodSource("timedRules")
+  void aFullDiskDoesNotWaitForItEvenAfterARestart(Deletion rule) throws IOException {
+    deliverAndConfirm(rule);
+    station.stop(false);
+    station.disks.isFull = () -> true;
+    for (int minute = 0; minute < 3; minute++) {
+      sim.pass(60);
+    }
+
+    assertThat(station.folder.files()).isEmpty();
+  }
+
   @Test
-  void aFileReachesTheSuccessorOfABaseWhoseLastReceiptWasUnderWay() throws IOException {
-    deliverWithDeleteTrue();
+  void carriersThatLeftTheBaseTogetherBringOneReceipt() throws IOException {
+    deliver(Deletion.DAILY);
+    write("b");
+    sim.drive(other, station, sim.base);
+    sim.drive(drive, station);
+    sim.pass(48 * 3_600);
+    sim.drive(other, station);
+
+    assertThat(station.folder.files()).containsOnlyKeys("a", "b");
+  }
+
+  @Test
+  void carriersThatTakeTurnsStillLetFilesGo() throws IOException {
+    deliver(Deletion.DAILY);
+    for (int visit = 0; visit < 4; visit++) {
+      write("new-" + visit);
+      sim.pass(48 * 3_600);
+      sim.drive(visit % 2 == 0 ? other : drive, station, sim.base);
+    }
+
+    assertThat(station.folder.files()).doesNotContainKey("a");
+  }
+
+  @ParameterizedTest
+  @MethodSource("timedRules")
+  void aFileReachesTheSuccessorOfABaseWhoseLastReceiptWasUnderWay(Deletion rule)
+      throws IOException {
+    deliverAndConfirm(rule);
     sim.replaceBase();
     sim.pass(60);
     assertThat(atHome()).isEmpty();
@@ -176,7 +227,7 @@ class OnlyCopyTest {
       throws IOException {
     SimulatedCarrier carrier = sim.carriers.get(number);
     write("a");
-    sim.drive(carrier, station, sim.base);
+    sim.drive(carrier, station, sim.base, station, sim.base);
     write("b");
     sim.drive(carrier, station);
     station.remove("b");
