@@ -324,9 +324,12 @@ public final class Neighbours {
             hubCountByNetwork.merge(network, 1, Integer::sum) <= PREFERRED_HUBS_PER_NETWORK;
       }
       boolean broker = hub.announcement.brokerPort() != 0;
-      // If both nodes run a hub, only one of them connects to the other.
+      // If both nodes run a hub, only one of them connects to the other. A node with an older
+      // roster
+      // may not know this one, and then ignores its announcements.
       boolean callsHere =
           contact.isCutOff()
+              && hub.announcement.rosterVersion() >= node.roster().version()
               && (broker == ownBroker ? node.self().compareTo(hub.member()) < 0 : ownBroker);
       if (shouldConnect(hub, node, now)) {
         (preferred && !callsHere ? wanted : others).add(hub);

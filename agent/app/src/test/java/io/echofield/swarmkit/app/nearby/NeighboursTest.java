@@ -76,6 +76,22 @@ class NeighboursTest {
   }
 
   @Test
+  @Shows("N-9")
+  void aVanWaitsForTheCallOfAHubOnlyIfThatKnowsItsRoster() {
+    van.cut(uplink);
+    swarm.run(1_000);
+    neighbours.poll(van.core(), true, 0);
+    long cutOff = Contact.CUT_OFF_AFTER_MILLIS;
+    long roster = van.core().roster().version();
+    hear(stations.get(0), "eth0", roster, 0, false, cutOff);
+    hear(stations.get(1), "eth0", roster - 1, 0, false, cutOff);
+
+    assertThat(neighbours.poll(van.core(), true, cutOff).linksToOpen())
+        .extracting(call -> call.hub().member())
+        .containsExactly(stations.get(1));
+  }
+
+  @Test
   void aHubThatNeverAnswersMakesWayForTheNext() {
     stations.forEach(station -> hear(station, "eth0", 1, 0, false, 0));
     assertThat(begun(0)).hasSize(2);
