@@ -67,5 +67,8 @@ public interface Carrier {
    */
   Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException;
 
+  /** Called with the parcel that will probably be fetched next, while the last one is stored. */
+  default void prefetch(SignedParcel parcel) {}
+
   void remove(SignedParcel parcel) throws IOException;
 }

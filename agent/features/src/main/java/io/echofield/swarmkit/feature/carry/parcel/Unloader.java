@@ -95,8 +95,11 @@ final class Unloader {
   private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
     ShipmentKey key = parcels.get(0).shipment().withDestination(depot.self());
     int done = 0;
-    for (SignedParcel parcel : parcels) {
-      Cargo.Need need = offer(cargo, parcel);
+    for (int i = 0; i < parcels.size(); i++) {
+      SignedParcel parcel = parcels.get(i);
+      Optional<SignedParcel> next =
+          i + 1 < parcels.size() ? Optional.of(parcels.get(i + 1)) : Optional.empty();
+      Cargo.Need need = offer(cargo, parcel, next);
       if (need == Cargo.Need.LATER) {
         if (contents.isFromRemoved(parcel)) {
           result.setKeptReason("it comes from a removed machine; see echofield status");
@@ -140,11 +143,12 @@ final class Unloader {
   }
 
   /** Unloads a parcel if it is needed now, and returns the need that remains. */
-  private Cargo.Need offer(Cargo cargo, SignedParcel parcel) throws IOException {
+  private Cargo.Need offer(Cargo cargo, SignedParcel parcel, Optional<SignedParcel> next)
+      throws IOException {
     Cargo.Need need = need(cargo, parcel);
     if (need != Cargo.Need.NOW) {
       return need;
-    } else if (unload(cargo, parcel)) {
+    } else if (unload(cargo, parcel, next)) {
       return Cargo.Need.NEVER;
     }
     return need(cargo, parcel) == Cargo.Need.KEEP ? Cargo.Need.KEEP : Cargo.Need.LATER;
@@ -155,7 +159,8 @@ final class Unloader {
   }
 
   /** Returns whether the carrier may delete the parcel. */
-  private boolean unload(Cargo cargo, SignedParcel signed) throws IOException {
+  private boolean unload(Cargo cargo, SignedParcel signed, Optional<SignedParcel> next)
+      throws IOException {
     Parcel parcel = addressed(signed);
     if (signed.isInline()) {
       Manifest.Content inline = Manifest.readable(ProtoBytes.bytes(signed.label().getContent()));
@@ -172,6 +177,7 @@ final class Unloader {
       return discardDamaged(cargo, parcel);
     }
     try (FileTree.Handle file = copy.get()) {
+      next.filter(one -> !one.isInline()).ifPresent(carrier::prefetch);
       return result.attempt(() -> cargo.unload(parcel, signed.plainContent(file))).orElse(false);
     }
   }

@@ -62,6 +62,16 @@ public final class VanClient implements Carrier, AutoCloseable {
   /** The latest download. It stays open, so that the next one inherits its request window. */
   private Optional<PieceTransport.Fetching> fetching = Optional.empty();
 
+  private Optional<ParcelDownload> prefetched = Optional.empty();
+
+  private record ParcelDownload(Bytes parcelId, BlockingQueue<PieceTransport.FetchResult> ended) {
+    /** A failed one is repeated, because the disk may have room for only one parcel at a time. */
+    boolean mayYield(SignedParcel parcel) {
+      return parcelId.equals(parcel.id())
+          && ended.stream().allMatch(end -> end.kind() == PieceTransport.FetchResult.Kind.COMPLETE);
+    }
+  }
+
   /**
    * Creates a client.
    *
@@ -178,22 +188,15 @@ public final class VanClient implements Carrier, AutoCloseable {
 
   @Override
   public Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException {
-    CarryNote.Builder serve = CarryNote.newBuilder().setServe(ProtoBytes.proto(parcel.id()));
-    BlockingQueue<PieceTransport.FetchResult> ended = new LinkedBlockingQueue<>();
-    if (call(serve).getResult() != VanAnswer.Result.DONE) {
+    Optional<ParcelDownload> begun = prefetched.filter(one -> one.mayYield(parcel));
+    prefetched = Optional.empty();
+    Optional<ParcelDownload> download = begun.isPresent() ? begun : beginDownload(parcel);
+    if (download.isEmpty()) {
       // The van has lost this parcel, which must not end the stop.
       return Optional.empty();
     }
-
-    Path folder = staging.downloadFolder(van.author());
-    PieceTransport.Fetching started =
-        transport.fetch(
-            new PieceTransport.Wanted(
-                van.author(), parcel.fileId(), parcel.label().getSize(), false, folder),
-            ended::add);
-    fetching = Optional.of(started);
     for (long waited = 0; waited < PARCEL_MILLIS_MAX; waited += RESEND_MILLIS) {
-      Optional<PieceTransport.FetchResult> result = poll(ended);
+      Optional<PieceTransport.FetchResult> result = poll(download.get().ended());
       if (result.isPresent()) {
         return switch (result.get().kind()) {
           case COMPLETE -> Optional.of(staging.takeDownload(van.author()));
@@ -202,9 +205,37 @@ public final class VanClient implements Carrier, AutoCloseable {
           case FAILED -> throw new StagingException(result.get().detail());
         };
       }
-      requireDone(call(serve));
+      requireDone(askToServe(parcel));
     }
     throw new IOException("a parcel takes too long");
+  }
+
+  @Override
+  public void prefetch(SignedParcel parcel) {
+    try {
+      prefetched = beginDownload(parcel);
+    } catch (IOException e) {
+      // The last parcel must still be stored, and the fetch reports the error.
+    }
+  }
+
+  private Optional<ParcelDownload> beginDownload(SignedParcel parcel) throws IOException {
+    if (askToServe(parcel).getResult() != VanAnswer.Result.DONE) {
+      return Optional.empty();
+    }
+    ParcelDownload download = new ParcelDownload(parcel.id(), new LinkedBlockingQueue<>());
+    Path folder = staging.downloadFolder(van.author());
+    fetching =
+        Optional.of(
+            transport.fetch(
+                new PieceTransport.Wanted(
+                    van.author(), parcel.fileId(), parcel.label().getSize(), false, folder),
+                download.ended()::add));
+    return Optional.of(download);
+  }
+
+  private VanAnswer askToServe(SignedParcel parcel) throws IOException {
+    return call(CarryNote.newBuilder().setServe(ProtoBytes.proto(parcel.id())));
   }
 
   @Override

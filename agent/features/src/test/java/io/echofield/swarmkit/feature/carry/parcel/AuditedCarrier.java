@@ -78,6 +78,11 @@ final class AuditedCarrier implements Carrier {
   }
 
   @Override
+  public void prefetch(SignedParcel parcel) {
+    carrier.prefetch(parcel);
+  }
+
+  @Override
   public void onUnloadedAll() throws IOException {
     carrier.onUnloadedAll();
   }

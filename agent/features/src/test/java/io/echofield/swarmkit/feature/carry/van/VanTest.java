@@ -63,6 +63,19 @@ class VanTest {
   }
 
   @Test
+  void theNextParcelTravelsWhileTheLastIsStored() throws IOException {
+    Bytes second = RecordingCargo.text(3, 140_000);
+    load(LARGE, second);
+    van.requests.clear();
+    van.visit(base);
+
+    assertThat(atBase.received).containsExactly(LARGE, second);
+    assertThat(van.requests.stream().filter(note -> note.hasServe() || note.hasRemove()))
+        .map(note -> note.getBodyCase().name())
+        .containsExactly("SERVE", "SERVE", "REMOVE", "REMOVE");
+  }
+
+  @Test
   void changedContentIsNeitherStoredNorSkipped() throws IOException {
     load(LARGE);
     byte[] bytes = van.read(van.files().get(0));
