@@ -31,8 +31,8 @@ final class Journey implements AutoCloseable {
   /** The last parcel may be smaller than the labels of all others. */
   private static final int LAST_PARCEL_SECONDS = 2;
 
-  /** By then van and station know that they are cut off. */
-  private static final int DRIVING_SECONDS = 45;
+  /** A van needs up to 30 s to notice its lost link, and 20 s more to count as cut off. */
+  private static final int DRIVING_SECONDS = 53;
 
   private final Path folder;
   private final Build build;
