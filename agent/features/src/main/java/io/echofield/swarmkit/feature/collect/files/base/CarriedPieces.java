@@ -230,7 +230,8 @@ final class CarriedPieces {
                 segment ->
                     salvage.noRoom().isPresent() || (segment.getOffset() == 0 && !offer.getSkip()))
             .toList();
-    if (!storable.isEmpty() && mayBeOnlyCopy(offer, storable)) {
+    // A file that changed while it was packed will never match its hash.
+    if (salvage.refused() && !storable.isEmpty() && mayBeOnlyCopy(offer, storable)) {
       keptById.put(offer.getId(), attempt(offer));
       noRoom = salvage.noRoom().or(() -> noRoom);
     }

@@ -34,9 +34,14 @@ final class PieceSalvager {
    *
    * @param stored the last segments of the versions that are new on the receiver
    * @param complete whether the receiver now has all that is in the piece
+   * @param refused whether the disk has refused a file. Other failures are the piece's own.
    * @param noRoom present if a file did not fit, so that the piece is worth another try
    */
-  record Result(List<FileSegment> stored, boolean complete, Optional<NoRoomException> noRoom) {}
+  record Result(
+      List<FileSegment> stored,
+      boolean complete,
+      boolean refused,
+      Optional<NoRoomException> noRoom) {}
 
   PieceSalvager(FileTree tree, SourceInbox inbox, StationQuota quota) {
     this.tree = tree;
@@ -60,7 +65,8 @@ final class PieceSalvager {
     tree.delete(inbox.draftPath());
     store.finish();
     journal.end(Stream.concat(found.stream(), stored.stream()).toList());
-    return new Result(List.copyOf(stored), segments.failed().isEmpty(), noRoom);
+    return new Result(
+        List.copyOf(stored), segments.failed().isEmpty(), segments.hasRefused(), noRoom);
   }
 
   /** Returns the paths whose versions have arrived before. The owner may have moved them away. */

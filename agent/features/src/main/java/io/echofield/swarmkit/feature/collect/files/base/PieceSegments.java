@@ -77,6 +77,10 @@ final class PieceSegments {
     refusal = SourceFaults.printable(FileErrors.of(cause));
   }
 
+  boolean hasRefused() {
+    return !refused.isEmpty();
+  }
+
   BitSet failed() {
     BitSet failed = (BitSet) rejected.clone();
     failed.or(refused);

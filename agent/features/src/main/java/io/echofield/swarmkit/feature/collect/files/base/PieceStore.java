@@ -66,7 +66,11 @@ final class PieceStore {
   record Outcome(PieceReceipt receipt, PieceRecord record, boolean refused) {}
 
   /** What has become of any other piece. */
-  record Salvage(PieceRecord record, List<FileSegment> missing, Optional<NoRoomException> noRoom) {}
+  record Salvage(
+      PieceRecord record,
+      List<FileSegment> missing,
+      boolean refused,
+      Optional<NoRoomException> noRoom) {}
 
   PieceStore(
       FileTree tree,
@@ -321,7 +325,7 @@ final class PieceStore {
         result.stored().size(),
         result.stored().stream().mapToLong(file -> file.getSize() - file.getBase()).sum());
     recordFound(key, present);
-    return new Salvage(record, List.copyOf(missing), result.noRoom());
+    return new Salvage(record, List.copyOf(missing), result.refused(), result.noRoom());
   }
 
   /** The file's hash shows in the end whether the beginning was its own. */

@@ -268,6 +268,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(3_500_246);
   }
 
+  @Test
+  void aFileThatChangedWhileItWasPackedForAFormerBaseLeavesItsDrive() throws IOException {
+    alsoIfSmallFilesOvertakeLargeOnes(4_300_103);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
