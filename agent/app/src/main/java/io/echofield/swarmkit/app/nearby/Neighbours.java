@@ -325,8 +325,7 @@ public final class Neighbours {
       }
       boolean broker = hub.announcement.brokerPort() != 0;
       // If both nodes run a hub, only one of them connects to the other. A node with an older
-      // roster
-      // may not know this one, and then ignores its announcements.
+      // roster may not know this one, and then ignores its announcements.
       boolean callsHere =
           contact.isCutOff()
               && hub.announcement.rosterVersion() >= node.roster().version()
