@@ -56,7 +56,7 @@ class FileTrackerTest {
   private void pass(long seconds) {
     now += 1_000 * seconds;
     tracker.settle();
-    tracker.deleter().ifPresent(FileDeleter::onReceipt);
+    tracker.deleter().ifPresent(deleter -> deleter.onReceipt(Long.MAX_VALUE));
   }
 
   /** Writes a file, lets it settle, and records it as the content of piece 1. */

@@ -97,7 +97,7 @@ class SourceCargoTest {
     audit.moveFilesAway();
     sim.drive(van, sim.base, station);
     replay.run();
-    sim.drive(van, sim.base);
+    sim.drive(van, sim.base, station, sim.base, station);
     assertThat(audit.copies()).containsExactly(station.pathAtBase("a"));
     assertThat(station.folder.files()).isEmpty();
   }
@@ -167,7 +167,7 @@ class SourceCargoTest {
     assertThat(station.folder.files()).containsOnlyKeys("a");
 
     // For the new base the file settles again, and a simulated stop takes no time.
-    sim.drive(van, station, sim.base, station);
+    sim.drive(van, station, sim.base, station, sim.base, station);
     assertThat(audit.copies()).containsExactly(station.pathAtBase("a"));
     assertThat(station.folder.files()).isEmpty();
   }
@@ -177,7 +177,7 @@ class SourceCargoTest {
     station.write("a", sim.randomBytes(100));
     sim.drive(van, station, sim.base, station);
     station.write("a2", sim.randomBytes(100));
-    sim.drive(van, station, sim.base, station);
+    sim.drive(van, station, sim.base, station, sim.base, station);
     StreamPosition restored = station.stream.chain().confirmed();
     sim.replaceBase();
     SourceInbox inbox = new SourceInbox(sim.base.collected, "station-1", "camera");
@@ -201,7 +201,7 @@ class SourceCargoTest {
     sim.drive(van, station, sim.base);
     FileStep replay = van.recordForReplay();
     station.write("b", sim.randomBytes(100));
-    sim.drive(van, station, sim.base, station);
+    sim.drive(van, station, sim.base, station, sim.base, station);
     station.write("a", sim.randomBytes(100));
     replay.run();
     sim.drive(van, station);
@@ -231,7 +231,8 @@ class SourceCargoTest {
               assertThat(audit.hasArrived(station, path, content)).as(path).isTrue());
       underWay = today;
     }
-    assertThat(station.folder.files()).containsOnlyKeys("log", "state", "picture-8", "picture-9");
+    assertThat(station.folder.files())
+        .containsOnlyKeys("log", "state", "picture-6", "picture-7", "picture-8", "picture-9");
   }
 
   @Test
