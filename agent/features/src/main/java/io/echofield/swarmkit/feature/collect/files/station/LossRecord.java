@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.files.DeliveredRanges;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -118,9 +119,12 @@ final class LossRecord {
     } else {
       state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), one.build()));
     }
-    // Without a clock, a file that was edited in place has the sighting of its delivered version.
     boolean isEmpty = gone.seen().size() == 0;
-    boolean hasOwnSighting = !isEmpty && gone.delivered().size() != gone.seen().size();
+    // Without a clock, a file that was rewritten in place has the sighting of its earlier version.
+    boolean mayBeRewritten =
+        gone.delivered().size() == gone.seen().size()
+            || (gone.is(Mark.EDITED) && !gone.is(Mark.GROWN));
+    boolean hasOwnSighting = !isEmpty && !mayBeRewritten;
     if (gone.packedHash().isPresent()) {
       state.addLostHashes(gone.packedHash().get().longAt(0));
     } else if (isEmpty || (hasOwnSighting && precedesRestore)) {

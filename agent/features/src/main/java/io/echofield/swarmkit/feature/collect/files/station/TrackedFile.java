@@ -237,9 +237,7 @@ record TrackedFile(
             .putLong(key.high())
             .putLong(seen.size())
             .putLong(seen.modifiedNanos())
-            .putInt(seen.tail())
-            // Without a clock, nothing else shows that a header was filled in.
-            .putInt(is(Mark.EDITED) ? 1 : 0);
+            .putInt(seen.tail());
     return Bytes.copyOf(SwarmHash.sha256().digest(facts.array())).longAt(0);
   }
 

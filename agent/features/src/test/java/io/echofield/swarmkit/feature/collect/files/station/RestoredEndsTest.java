@@ -161,6 +161,25 @@ class RestoredEndsTest extends SourceStory {
   }
 
   @Test
+  void aRestoredStationDoesNotMissADeliveredLogThatItNeverSawGrow() {
+    take("first");
+    reconnect();
+    Runnable backup = sim.state.backUp();
+    take("log");
+    sim.run(60);
+    append("log", 100);
+    reconnect();
+    sim.station.stop(false);
+    backup.run();
+    sim.linkUp = false;
+    sim.run(120);
+    sim.remove("log");
+    reconnect();
+
+    assertThat(lossesOnBase()).isEmpty();
+  }
+
+  @Test
   void lossesOutliveTheLimitOfBranches() {
     delete(Deletion.after(1_000));
     for (int i = 0; i < 20; i++) {
