@@ -120,8 +120,12 @@ final class FileDeleter {
     return rule.isTimed() ? file.changedMillis() + rule.dueMillis() : Long.MAX_VALUE;
   }
 
-  /** Does the work that needs no new receipt. */
-  void advance() {
+  /**
+   * Does the work that needs no new receipt.
+   *
+   * @param usesCarriers due files then stay for another journey, which must not fill their disk
+   */
+  void advance(boolean usesCarriers) {
     long now = clock.getAsLong();
     if (now >= nextRecheckMillis()) {
       recheckKept();
@@ -129,7 +133,8 @@ final class FileDeleter {
     wantsRoom =
         deletesEarly()
             ? disks.lastMounted().stream().anyMatch(this::mustMakeRoom)
-            : now >= aging.nextSweepMillis()
+            : usesCarriers
+                && now >= aging.nextSweepMillis()
                 && disks.lastMounted().stream().anyMatch(disk -> disks.needsRoom(disk, fileBytes));
     if (wantsRoom) {
       askedMillis = Math.min(askedMillis, now);

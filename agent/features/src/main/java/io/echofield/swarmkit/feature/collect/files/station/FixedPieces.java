@@ -35,6 +35,7 @@ final class FixedPieces {
   private final BitSet usedBlocks = new BitSet();
   private long files;
   private long bytes;
+  private boolean wasUsed;
 
   private record Slot(
       StreamPosition position,
@@ -62,6 +63,9 @@ final class FixedPieces {
         ByteRanges.allocate(file, file.size(), ALLOCATED_BYTES);
         file.sync();
       }
+    }
+    try (FileTree.Handle file = tree.openToRead(FILE)) {
+      wasUsed = read(file, 0).isPresent();
     }
   }
 
@@ -95,10 +99,8 @@ final class FixedPieces {
   }
 
   /** Whether any piece was ever planned for a carrier. */
-  boolean wasUsed() throws IOException {
-    try (FileTree.Handle file = tree.openToRead(FILE)) {
-      return read(file, 0).isPresent();
-    }
+  boolean wasUsed() {
+    return wasUsed;
   }
 
   /** Durably adds the next piece. */
@@ -111,6 +113,7 @@ final class FixedPieces {
       file.write((long) block * BLOCK_BYTES, CheckedRecord.encode(piece));
       file.sync();
     }
+    wasUsed = true;
     occupy(Slot.of(piece, block));
   }
 

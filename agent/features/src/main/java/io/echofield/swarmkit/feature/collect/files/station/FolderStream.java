@@ -117,7 +117,7 @@ final class FolderStream implements Closeable {
     if (!scanner.isBehind()) {
       tracker.settle();
     }
-    trustedDeleter().ifPresent(FileDeleter::advance);
+    trustedDeleter().ifPresent(deleter -> deleter.advance(fixed.wasUsed()));
     FileTally tally = index.tally();
     fullDisk = files.disks().fullDisk(tally.waitingBytes() / Math.max(1, tally.waitingFiles()));
     if (clock.pollSave()) {

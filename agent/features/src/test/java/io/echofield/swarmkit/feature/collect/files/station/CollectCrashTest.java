@@ -82,7 +82,11 @@ class CollectCrashTest {
     audit = new SourceAudit(sim.fromOutside(), copies, sim::receivedSources);
     // A full disk cannot wait for a new receipt.
     audit.confirmedByLostDisk =
-        () -> sim.disks.isFull.getAsBoolean() ? copies.beforeLosses() : List.of();
+        () ->
+            sim.disks.isFull.getAsBoolean()
+                    && sim.source.deletion().equals(Optional.of(Deletion.WHEN_FULL))
+                ? copies.beforeLosses()
+                : List.of();
     sim.beforeDownload = () -> beforeLastPiece = Optional.of(copies.visible());
     sim.afterStep = this::afterStep;
     sim.afterReport = audit::requireTrueRow;

@@ -120,18 +120,17 @@ class FileDeleterTest extends SourceStory {
   }
 
   @Test
-  void withoutALinkADueFileStaysUntilItsDiskNeedsRoom() {
+  void withATimeAndNoCarrierAFullDiskStillWaitsForANewReceipt() {
     delete(Deletion.after(600_000));
     take("confirmed");
     sim.run(60);
     sim.linkUp = false;
+    holdAtMost(0);
     sim.run(HOUR);
     assertThat(sim.folder.files()).hasSize(1);
 
-    holdAtMost(1);
-    take("new");
-    sim.run(120);
-    assertThat(sim.folder.files()).containsOnlyKeys("new");
+    reconnect();
+    assertThat(sim.folder.files()).isEmpty();
   }
 
   @Test
