@@ -70,7 +70,7 @@ final class Rewinder {
             .setPiece(branch.isPresent() ? position.getNumber() : guess)
             .build();
     // After a new beginning, late carriers can take the receiver ahead too.
-    boolean hasBegunAgain = own == 0 && losses.branch() > 0;
+    boolean hasBegunAgain = own == 0 && losses.branch() > 0 && fixed.wasUsed();
     // If both ends were restored, the receiver may also be at another piece with a known number.
     boolean isForeign =
         position.getNumber() > own || (isSameReceiver && history.hasNumberOf(position));

@@ -184,6 +184,11 @@ class CollectCrashTest {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_600_070);
   }
 
+  @Test
+  void aStationNoticesItsRestoreFromABackupOfJustAfterATakeover() {
+    alsoIfSmallFilesOvertakeLargeOnes(4_300_275);
+  }
+
   private void afterStep() {
     if (sim.base.session != baseSession) {
       beforeLastPiece.ifPresent(copies::onCrash);
