@@ -111,6 +111,13 @@ final class BulkLine implements Benchmark {
     return isUnlimited() ? List.of(megabytes, WAYS, IDLE_SECONDS) : List.of(megabytes, WAYS);
   }
 
+  /** Returns the names of the ways that {@link #WAYS} chooses. */
+  static List<String> chosenWays(Values values) {
+    return WAY_NAMES.stream()
+        .filter(way -> (values.getInt(WAYS) >> WAY_NAMES.indexOf(way) & 1) == 1)
+        .toList();
+  }
+
   private boolean isUnlimited() {
     return line.bytesPerSecond() == 0;
   }
@@ -127,10 +134,7 @@ final class BulkLine implements Benchmark {
             line.isCut(),
             line.roundTripMillis(),
             isUnlimited() ? values.getInt(IDLE_SECONDS) : 0);
-    List<String> ways =
-        WAY_NAMES.stream()
-            .filter(way -> (values.getInt(WAYS) >> WAY_NAMES.indexOf(way) & 1) == 1)
-            .toList();
+    List<String> ways = chosenWays(values);
     List<Trial> trials = new ArrayList<>();
     for (String way : ways) {
       for (Build build : Build.all()) {

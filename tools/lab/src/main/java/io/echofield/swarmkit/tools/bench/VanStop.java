@@ -38,17 +38,16 @@ final class VanStop implements Benchmark {
 
   private static final List<Way> WAYS =
       List.of(
-          new Way(1, "collect", VanStop::collect, Journey::bytesOnVan),
-          new Way(2, "file put", VanStop::put, Journey::bytesOnStation),
-          new Way(4, "file get", VanStop::get, Journey::bytesOnVan));
+          new Way("collect", VanStop::collect, Journey::bytesOnVan),
+          new Way("file put", VanStop::put, Journey::bytesOnStation),
+          new Way("file get", VanStop::get, Journey::bytesOnVan));
 
   /** What happens before the van leaves the base. */
   private interface Preparation {
     void make(Journey journey, FileBatch files, Path home) throws IOException, InterruptedException;
   }
 
-  private record Way(
-      int bit, String name, Preparation preparation, ToLongFunction<Journey> bytes) {}
+  private record Way(String name, Preparation preparation, ToLongFunction<Journey> bytes) {}
 
   @Override
   public String name() {
@@ -72,7 +71,7 @@ final class VanStop implements Benchmark {
     int megabits = values.getInt(MEGABITS);
     FileBatch files = FileBatch.ofTotal(125_000L * megabits * seconds, FILE_BYTES, ".JPG");
     List<Way> chosen =
-        WAYS.stream().filter(way -> (values.getInt(BulkLine.WAYS) & way.bit()) != 0).toList();
+        WAYS.stream().filter(way -> BulkLine.chosenWays(values).contains(way.name())).toList();
     List<Trial> trials = new ArrayList<>();
     for (Way way : chosen) {
       for (Build build : Build.all()) {
