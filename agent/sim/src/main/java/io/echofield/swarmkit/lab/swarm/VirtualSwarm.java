@@ -148,6 +148,7 @@ public final class VirtualSwarm {
     VirtualNode copy = new VirtualNode(this, nodes.size(), original.id(), List.of(onCells));
     copy.copyFrom(original);
     copy.earlierRelease = original.earlierRelease;
+    copy.version = original.version;
     nodes.add(copy);
     return copy;
   }
