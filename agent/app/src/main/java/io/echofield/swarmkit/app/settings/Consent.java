@@ -264,7 +264,8 @@ public record Consent(SortedSet<String> grants) {
     return AcceptedFolders.isPlain(plain)
         ? new Decoded.Accepted<>(plain)
         : new Decoded.Rejected<>(
-            Wording.quote(text) + " must be an absolute path other than /, such as /srv/maps");
+            Wording.quote(text)
+                + " must be an absolute path other than /; write one like /srv/maps");
   }
 
   public Consent plus(Consent more) {
