@@ -152,7 +152,7 @@ class BenchIT extends InLab {
   @Needs.Root
   @ValueSource(
       strings = {
-        "bulk-stop --seconds=10 --megabits=10",
+        "bulk-stop --seconds=15 --megabits=100",
         "bulk-carry --megabytes=8 --idle-seconds=1",
         "bulk-cpu --megabytes=2 --idle-seconds=1",
         "bulk-text --megabytes=1 --ways=1",
