@@ -122,6 +122,12 @@ class CarryIT {
     exchangeOnlyParcel(fleet.port());
     exchangeOnlyParcel(stationPort);
     assertThat(folder.resolve("camera")).isEmptyDirectory();
+    // The station may have loaded a report before it took the receipt. That one asks for another.
+    long deletedMillis = folder.resolve("camera").toFile().lastModified();
+    await("the van has a report from after the deletion", TIMEOUT)
+        .until(
+            () -> withoutHealth(parcels(vanFolder())),
+            now -> now.size() == 1 && now.get(0).toFile().lastModified() >= deletedMillis);
 
     driveTo(fleet.port());
     await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
