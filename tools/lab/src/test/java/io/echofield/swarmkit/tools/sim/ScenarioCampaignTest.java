@@ -193,6 +193,12 @@ class ScenarioCampaignTest {
     assertThat(ClaimSchedule.run(940_091).violations()).isEmpty();
   }
 
+  @Test
+  @Needs.Time
+  void aGatewaysStatusCollidesOnTheAirAfterARestart() {
+    assertThat(ClaimSchedule.run(234_069_602).violations()).isEmpty();
+  }
+
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
   @Seeded({1280, 1615, 1622, 880052})
   @Needs.Time

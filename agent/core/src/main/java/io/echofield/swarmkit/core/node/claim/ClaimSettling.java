@@ -229,15 +229,16 @@ final class ClaimSettling {
 
   private boolean hasUnknownPeers(ClaimLink link) {
     boolean justUp = link.catchUp().isInProgress() && !link.catchUp().hasReconciled();
-    boolean unreported =
-        link.limits().radio()
-            && link.peers().authors().stream()
-                .anyMatch(
-                    peer ->
-                        !isKnown(peer) && node.board.peer(peer).filter(Peer::isShutDown).isEmpty());
-    return unreported
+    return (link.limits().radio() && mayHaveMissedStatus(link))
         || (distances.isRemote()
             && (justUp || !candidates.presentPeers().stream().allMatch(this::isKnown)));
+  }
+
+  private boolean mayHaveMissedStatus(ClaimLink radio) {
+    return distances.hasRecentPeerWithoutRoute()
+        || radio.peers().authors().stream()
+            .anyMatch(
+                peer -> !isKnown(peer) && node.board.peer(peer).filter(Peer::isShutDown).isEmpty());
   }
 
   private boolean isKnown(Author peer) {

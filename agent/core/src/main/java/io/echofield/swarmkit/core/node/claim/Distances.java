@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node.claim;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.context.NodeContext;
@@ -212,14 +213,22 @@ public final class Distances {
    */
   public boolean mayBeBehindRadio(Author peer) {
     return distanceTo(peer).crossesRadio()
-        && node.board
-            .peer(peer)
-            .filter(known -> !known.isShutDown())
-            .filter(
-                known ->
-                    Math.abs(node.now.wallMillis() - known.lastSeenWallMillis())
-                        < LeaseTable.RADIO_LEASE_MILLIS)
-            .isPresent();
+        && node.board.peer(peer).filter(this::mayStillRun).isPresent();
+  }
+
+  /**
+   * Whether a peer that was heard before this process started may still be running. Routes are not
+   * stored, so it may be behind any radio.
+   */
+  boolean hasRecentPeerWithoutRoute() {
+    return node.board.peers().stream()
+        .anyMatch(peer -> route(peer.author()).isEmpty() && mayStillRun(peer));
+  }
+
+  private boolean mayStillRun(Peer peer) {
+    return !peer.isShutDown()
+        && Math.abs(node.now.wallMillis() - peer.lastSeenWallMillis())
+            < LeaseTable.RADIO_LEASE_MILLIS;
   }
 
   /** Returns the nodes of other sites that {@link #mayBeBehindRadio}. */

@@ -114,6 +114,25 @@ class ClaimSettlingTest {
 
   @Test
   @Shows("C-17")
+  void aRestartedRadioNodeWaitsForAGatewayWhoseStatusWasLost() {
+    VirtualCell radio = swarm.cell("radio", RADIO);
+    radio.quality = new LinkQuality(0, 0, 1_000, 4_000);
+    VirtualNode gateway = swarm.node(swarm.cell("lan"), radio);
+    VirtualNode sensor = swarm.node(radio);
+    swarm.node(radio);
+    start();
+    radio.mute(gateway, true);
+    radio.deaf(gateway, true);
+    sensor.restart();
+    swarm.run(31 * MINUTE);
+
+    for (int i = 0; i < 4; i++) {
+      assertThat(millisUntilStart(sensor)).as("a round trip by radio").isGreaterThan(2 * MINUTE);
+    }
+  }
+
+  @Test
+  @Shows("C-17")
   void aRestartedNodeWaitsForASiteWhoseStatusWasLost() {
     VirtualCell radio = swarm.cell("radio", RADIO);
     VirtualCell lan = swarm.cell("south");
