@@ -133,15 +133,18 @@ final class FileDeleter {
     wantsRoom =
         deletesEarly()
             ? disks.lastMounted().stream().anyMatch(this::mustMakeRoom)
-            : usesCarriers
-                && now >= aging.nextSweepMillis()
-                && disks.lastMounted().stream().anyMatch(disk -> disks.needsRoom(disk, fileBytes));
+            : usesCarriers && needsRoomOfDueFiles(now);
     if (wantsRoom) {
       askedMillis = Math.min(askedMillis, now);
       if (now >= askedMillis + RECEIPT_MILLIS_MAX) {
         deleteDue();
       }
     }
+  }
+
+  private boolean needsRoomOfDueFiles(long now) {
+    return now >= aging.nextSweepMillis()
+        && disks.lastMounted().stream().anyMatch(disk -> disks.needsRoom(disk, fileBytes));
   }
 
   long nextAdvanceMillis() {

@@ -63,8 +63,6 @@ final class FixedPieces {
         ByteRanges.allocate(file, file.size(), ALLOCATED_BYTES);
         file.sync();
       }
-    }
-    try (FileTree.Handle file = tree.openToRead(FILE)) {
       wasUsed = read(file, 0).isPresent();
     }
   }

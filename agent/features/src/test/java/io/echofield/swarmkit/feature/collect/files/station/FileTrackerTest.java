@@ -175,6 +175,22 @@ class FileTrackerTest {
   }
 
   @Test
+  void aRetriedDeletionWaitsUntilTheBaseCanHaveABackup() {
+    send();
+    confirm();
+    folder.denied.add("");
+    pass(60);
+    folder.denied.clear();
+
+    now += 10_000;
+    tracker.deleter().orElseThrow().onReceipt(0);
+    assertThat(folder.files()).containsKey("a");
+
+    pass(600);
+    assertThat(folder.files()).isEmpty();
+  }
+
+  @Test
   void aFailedDeletionIsAFaultUntilARetrySucceeds() {
     send();
     confirm();
