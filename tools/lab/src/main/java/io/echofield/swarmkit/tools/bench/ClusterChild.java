@@ -8,7 +8,6 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.tools.cli.Logging;
-import io.echofield.swarmkit.tools.cli.agent.LogLines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ final class ClusterChild {
 
   /** Runs an agent for each pair of arguments: its configuration file and its link. */
   public static void main(String[] arguments) {
-    LogLines.install();
     // Log only errors, or every agent would report the killed server.
     Logging.setUp("error", false);
     try {

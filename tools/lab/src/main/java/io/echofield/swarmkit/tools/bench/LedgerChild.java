@@ -6,7 +6,6 @@ import io.echofield.swarmkit.lab.CoreLikeWrites.Turn;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
-import io.echofield.swarmkit.tools.cli.agent.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +37,6 @@ final class LedgerChild {
 
   /** Arguments: what to do, the store's folder and, for filling, the number of entries. */
   public static void main(String[] arguments) throws IOException, StoreException {
-    LogLines.install();
     try (MapDbStore store = StoreLog.store(Path.of(arguments[1]))) {
       long start = System.nanoTime();
       Restored restored = store.open();

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.cli.agent.LogLines;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.measure.Trial;
 import java.io.BufferedReader;
@@ -79,6 +80,7 @@ final class MeasuredJvm implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
     command.addAll(moreFlags);
+    command.addAll(LogLines.jvmFlags()); // Standard output is for the numbers.
     command.add("-Dechofield.home=" + System.getProperty("echofield.home", ""));
     command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.cli.agent.LogLines;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.ClientLine;
 import io.echofield.swarmkit.tools.field.FieldNode;
@@ -97,7 +96,6 @@ final class TrafficChild {
    * tasks of each agent, whether there is a metered node, and the launcher of the agents.
    */
   public static void main(String[] arguments) throws InterruptedException {
-    LogLines.install();
     int code = 1;
     try {
       haltAtEndOfInput();

@@ -70,8 +70,8 @@ final class VanStop implements Benchmark {
     int seconds = values.getInt(SECONDS);
     int megabits = values.getInt(MEGABITS);
     FileBatch files = FileBatch.ofTotal(125_000L * megabits * seconds, FILE_BYTES, ".JPG");
-    List<Way> chosen =
-        WAYS.stream().filter(way -> BulkLine.chosenWays(values).contains(way.name())).toList();
+    List<String> names = BulkLine.chosenWays(values);
+    List<Way> chosen = WAYS.stream().filter(way -> names.contains(way.name())).toList();
     List<Trial> trials = new ArrayList<>();
     for (Way way : chosen) {
       for (Build build : Build.all()) {

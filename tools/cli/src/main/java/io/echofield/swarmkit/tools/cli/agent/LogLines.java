@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.agent;
 
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.ILoggerFactory;
@@ -19,6 +20,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class LogLines implements SLF4JServiceProvider {
   private static final String API_VERSION = "2.0.99";
+  private static final String PROVIDER_PROPERTY = "slf4j.provider";
+  private static final String VERBOSITY_PROPERTY = "slf4j.internal.verbosity";
   private static final String OWN_PREFIX = "io.echofield.swarmkit.";
 
   /**
@@ -33,8 +36,15 @@ public final class LogLines implements SLF4JServiceProvider {
 
   /** Makes this JVM use this log. Must be called before anything is logged. */
   public static void install() {
-    System.setProperty("slf4j.provider", LogLines.class.getName());
-    System.setProperty("slf4j.internal.verbosity", "WARN");
+    System.setProperty(PROVIDER_PROPERTY, LogLines.class.getName());
+    System.setProperty(VERBOSITY_PROPERTY, "WARN");
+  }
+
+  /** Returns the flags that make another JVM use this log. */
+  public static List<String> jvmFlags() {
+    return List.of(
+        "-D" + PROVIDER_PROPERTY + "=" + LogLines.class.getName(),
+        "-D" + VERBOSITY_PROPERTY + "=WARN");
   }
 
   @Override
