@@ -16,6 +16,7 @@ import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,7 +44,7 @@ class OwnBrokerIT {
   }
 
   @Test
-  void anInvitationNamesThePackageAndTheCertificateAllItsNames() throws Exception {
+  void anInvitationAndAnAccountNameThePackageAndTheCertificateAllItsNames() throws Exception {
     Path data = folder.resolve("base");
     Surroundings here =
         new Surroundings(Map.of(), folder, folder.resolve("home"), "base", folder.resolve("none"));
@@ -56,8 +57,11 @@ class OwnBrokerIT {
       ok(base, "swarm.create", Map.of("title", "North Sea", "port", FreePort.find()));
 
       ApiAnswer invited = ok(base, "swarm.invite", Map.of());
+      ApiAnswer account =
+          ok(base, "broker.account.add", Map.of("name", "tank", "write", List.of("sensors/#")));
       ApiAnswer certificate = ok(base, "broker.certificate", Map.of());
 
+      assertThat(account.text("broker_problem")).contains("install the package echofield-broker");
       assertThat(invited.text("broker_problem")).contains("install the package echofield-broker");
       assertThat(certificate.document().get("names"))
           .asInstanceOf(InstanceOfAssertFactories.LIST)

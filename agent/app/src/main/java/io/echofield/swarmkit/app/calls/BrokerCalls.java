@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.links.BrokerCheck;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.calls.BrokerAnswer;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
@@ -55,7 +56,9 @@ final class BrokerCalls {
             .with("name", name)
             .with("password", password)
             .with("read", read)
-            .with("write", write);
+            .with("write", write)
+            .withNonEmpty(
+                "broker_problem", node.broker().flatMap(BrokerAnswer::problem).orElse(""));
     BrokerSetting broker = node.settings().broker();
     // broker.certificate has the address of a listener with TLS.
     return broker.tls().isPresent()

@@ -24,7 +24,12 @@ public final class AccountFormatter {
             .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
             .add("", "The password will not be shown again.");
     String address;
-    if (answer.has("plain_port")) {
+    if (answer.has("broker_problem")) {
+      return lines
+          .add("The tool cannot connect yet:")
+          .addIndented(answer.text("broker_problem"))
+          .toList();
+    } else if (answer.has("plain_port")) {
       if (answer.number("plain_port") == 0) {
         return lines
             .add("The broker's port changes at each start. Set broker.port: 1883, and restart.")

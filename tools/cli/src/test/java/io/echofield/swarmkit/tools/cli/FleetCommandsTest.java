@@ -485,6 +485,22 @@ class FleetCommandsTest {
   }
 
   @Test
+  void addSaysWhyTheToolCannotConnect() throws IOException {
+    agent.answers("broker.certificate", CERTIFICATE);
+    agent.answers(
+        "broker.account.add",
+        """
+        {"schema":"x","name":"tank","password":"ABC","read":[],"write":["sensors/#"],
+         "broker_problem":"install the package echofield-broker"}
+        """);
+
+    assertThat(agent.run("broker", "account", "add", "tank", "--write", "sensors/#")).isZero();
+    assertThat(agent.out())
+        .contains("password  ABC")
+        .endsWith("The tool cannot connect yet:\n  install the package echofield-broker\n");
+  }
+
+  @Test
   void aCertificateReplacesOnlyAnotherCertificate() throws IOException {
     agent.answers("broker.certificate", CERTIFICATE);
     assertThat(agent.run("broker", "certificate")).isZero();

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Describes the embedded broker in API responses. */
-final class BrokerAnswer {
+public final class BrokerAnswer {
   private static final long START_TIMEOUT_MILLIS = 30_000;
 
   private BrokerAnswer() {}
@@ -46,7 +46,7 @@ final class BrokerAnswer {
   }
 
   /** Returns why other machines cannot use the broker now, if there is a reason. Does not wait. */
-  static Optional<String> problem(BrokerHost broker) {
+  public static Optional<String> problem(BrokerHost broker) {
     return broker
         .problem()
         .filter(problem -> problem.code() != ProblemCode.BROKER_MISSING)
