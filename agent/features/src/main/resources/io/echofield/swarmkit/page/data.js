@@ -104,7 +104,7 @@ function totals(sources, disk, overview) {
   }
   const isPartial = sources.some((source) => !source.home && waitingOf(source) !== undefined);
   return html`<p>
-    At home${isPartial && ', as far as counted'}: <b>${counted(sum(sources, ({ home }) => home?.files), 'file')},
+    At home from these sources${isPartial && ', as far as counted'}: <b>${counted(sum(sources, ({ home }) => home?.files), 'file')},
     ${sizeText(sum(sources, ({ home }) => home?.bytes))}</b> in <code>${disk.folder}</code>.
     That disk has <b>${sizeText(disk.free_bytes)} free</b>, of ${sizeText(disk.total_bytes)}.
   </p>`;
