@@ -63,17 +63,17 @@ final class Footprint implements Benchmark {
 
   /** Reads a counter of a process or a device. */
   private interface Counter {
-    long read() throws IOException;
+    long read() throws IOException, InterruptedException;
   }
 
   /** Takes one measurement per round. */
   private interface Meter {
     /** Starts a round, and returns the reading that ends it. */
-    Reading begin() throws IOException;
+    Reading begin() throws IOException, InterruptedException;
   }
 
   private interface Reading {
-    Measurement end() throws IOException;
+    Measurement end() throws IOException, InterruptedException;
   }
 
   private record Side(String workload, String name, List<Meter> meters) {}
@@ -253,12 +253,12 @@ final class Footprint implements Benchmark {
 
   /** A counter's value at some time. */
   private record Start(Counter counter, long value, long nanos) {
-    static Start of(Counter counter) throws IOException {
+    static Start of(Counter counter) throws IOException, InterruptedException {
       return new Start(counter, counter.read(), System.nanoTime());
     }
 
     /** Returns the counter's increase per unit of time since this sample. */
-    double growthPer(TimeUnit unit) throws IOException {
+    double growthPer(TimeUnit unit) throws IOException, InterruptedException {
       return (double) (counter.read() - value) * unit.toNanos(1) / (System.nanoTime() - nanos);
     }
   }
@@ -280,7 +280,7 @@ final class Footprint implements Benchmark {
     }
 
     @Override
-    public Reading begin() throws IOException {
+    public Reading begin() throws IOException, InterruptedException {
       Start start = first.isPresent() ? first.get() : Start.of(counter);
       first = Optional.of(start);
       return () -> Measurement.ofAllRounds(metric, start.growthPer(TimeUnit.DAYS) / unit);

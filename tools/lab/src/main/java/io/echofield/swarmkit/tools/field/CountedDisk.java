@@ -31,6 +31,10 @@ public final class CountedDisk implements AutoCloseable {
   @GuardedBy("this")
   private boolean mounted = true;
 
+  /** The flushes that {@link #writes} has caused. */
+  @GuardedBy("this")
+  private long ownFlushes;
+
   /** The bytes written to a device and its flushes so far. */
   public record Writes(long bytes, long flushes) {}
 
@@ -59,7 +63,19 @@ public final class CountedDisk implements AutoCloseable {
     return disk;
   }
 
-  public Writes writes() throws IOException {
+  /**
+   * Returns the writes so far, including those that still waited in the kernel's cache. Some
+   * machines hold them back for many minutes, so that those of a start would count much later.
+   */
+  public synchronized Writes writes() throws IOException, InterruptedException {
+    long flushesBefore = deviceWrites().flushes();
+    run("sync", "--file-system", folder.toString());
+    Writes all = deviceWrites();
+    ownFlushes += all.flushes() - flushesBefore;
+    return new Writes(all.bytes(), all.flushes() - ownFlushes);
+  }
+
+  private Writes deviceWrites() throws IOException {
     Path device = Path.of(Files.getFileStore(folder).name()).getFileName();
     String[] fields =
         Files.readString(Path.of("/sys/block").resolve(device).resolve("stat"))
