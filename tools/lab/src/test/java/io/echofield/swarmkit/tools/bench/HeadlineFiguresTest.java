@@ -3,10 +3,10 @@ package io.echofield.swarmkit.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.tools.field.Build;
-import io.echofield.swarmkit.tools.measure.Benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +29,7 @@ class HeadlineFiguresTest {
           "catching up on 10,000 tasks, s", "replay | connected to equal, s");
 
   private static final Path RESULTS = Path.of("bench/RESULTS.md");
-  private static final Path EPYC_RESULTS = Path.of("bench/RESULTS-EPYC.md");
+  private static final Path XEON_RESULTS = Path.of("bench/RESULTS-XEON.md");
 
   private static String section(Path file, String heading) throws IOException {
     return Files.readString(file).split("(?m)^## " + heading + "$", 2)[1].split("(?m)^## ", 2)[0];
@@ -66,18 +66,16 @@ class HeadlineFiguresTest {
 
   @Test
   void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
-    for (Benchmark benchmark : Benchmarks.ALL) {
-      // The figures of collecting come from the faster machine.
-      boolean collects =
-          benchmark instanceof FileCollection || benchmark.name().startsWith("bulk-");
-      Path record = collects ? EPYC_RESULTS : RESULTS;
-      assertThat(Files.readAllLines(record)).contains("## " + benchmark.name());
-    }
-    for (Path file : List.of(RESULTS, EPYC_RESULTS)) {
+    List<String> headings = new ArrayList<>();
+    for (Path file : List.of(RESULTS, XEON_RESULTS)) {
       List<String> lines = Files.readAllLines(file);
+      lines.stream().filter(line -> line.startsWith("## ")).forEach(headings::add);
       assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())
           .as("%s", file)
           .hasSize(1);
     }
+    assertThat(headings)
+        .containsExactlyInAnyOrderElementsOf(
+            Benchmarks.ALL.stream().map(benchmark -> "## " + benchmark.name()).toList());
   }
 }
