@@ -35,6 +35,9 @@ final class SwitchingCipher extends CipherSpi {
   /** The start of a message that may still go to the library. */
   private Optional<Start> start = Optional.empty();
 
+  /** Whether a record has been encrypted with the current nonce. */
+  private boolean isNonceUsed;
+
   private record Start(int mode, Key key, AlgorithmParameterSpec nonce) {}
 
   private SwitchingCipher(BulkCrypto crypto) throws NoSuchAlgorithmException {
@@ -72,6 +75,7 @@ final class SwitchingCipher extends CipherSpi {
       throws InvalidKeyException, InvalidAlgorithmParameterException {
     start = Optional.empty();
     jdk.init(mode, key, nonce, random);
+    isNonceUsed = false;
     associated.reset();
     start = nonce instanceof IvParameterSpec ? Optional.of(new Start(mode, key, nonce)) : start;
   }
@@ -81,12 +85,14 @@ final class SwitchingCipher extends CipherSpi {
       throws InvalidKeyException, InvalidAlgorithmParameterException {
     start = Optional.empty();
     jdk.init(mode, key, nonce, random);
+    isNonceUsed = false;
   }
 
   @Override
   protected void engineInit(int mode, Key key, SecureRandom random) throws InvalidKeyException {
     start = Optional.empty();
     jdk.init(mode, key, random);
+    isNonceUsed = false;
   }
 
   @Override
@@ -108,14 +114,12 @@ final class SwitchingCipher extends CipherSpi {
       throws ShortBufferException, IllegalBlockSizeException, BadPaddingException {
     Optional<Start> message = start;
     Optional<Provider> provider = message.flatMap(any -> crypto.libraryFor(in.remaining()));
+    Cipher cipher = provider.isEmpty() ? onlyJdk() : begin(provider.get(), message.orElseThrow());
     start = Optional.empty();
-    if (provider.isEmpty()) {
-      return jdk.doFinal(in, out);
-    } else if (message.orElseThrow().mode() == Cipher.ENCRYPT_MODE) {
-      // The JDK's cipher then refuses a second message with this nonce.
-      jdk.doFinal();
-    }
-    return begin(provider.get(), message.orElseThrow()).doFinal(in, out);
+    int length = cipher.doFinal(in, out);
+    // Neither NSS nor the JDK's method for buffers refuses a second message with this nonce.
+    isNonceUsed = message.isPresent() && message.get().mode() == Cipher.ENCRYPT_MODE;
+    return length;
   }
 
   private Cipher begin(Provider provider, Start message) {
@@ -132,6 +136,9 @@ final class SwitchingCipher extends CipherSpi {
   }
 
   private Cipher onlyJdk() {
+    if (isNonceUsed) {
+      throw new IllegalStateException("this nonce has already encrypted a message");
+    }
     start = Optional.empty();
     return jdk;
   }
