@@ -21,6 +21,13 @@ need() {
   type -P "$1" >/dev/null || missing_packages+=("$2")
 }
 
+# The Node.js of Debian and Ubuntu is too old, so it is not installed.
+require_node() {
+  if ! [[ $(node --version 2>&1) =~ ^v([0-9]+) ]] || ((BASH_REMATCH[1] < 26)) || ! type -P npm >/dev/null; then
+    fail 'put Node.js 26 or later, with npm, first on the PATH; it is at https://nodejs.org' 69
+  fi
+}
+
 install_missing() {
   ((${#missing_packages[@]})) || return 0
   local install=(env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends)

@@ -9,8 +9,7 @@ LINT_JVM='-XX:TieredStopAtLevel=4 -XX:InitialRAMPercentage=6 -XX:+IgnoreUnrecogn
 install_linters() {
   need git git
   need shellcheck shellcheck
-  need node nodejs
-  need npm npm
+  require_node
   type -P micromamba >/dev/null || python3 -c 'import ensurepip' 2>/dev/null || missing_packages+=(python3-venv)
   install_missing
 }

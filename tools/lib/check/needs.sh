@@ -18,10 +18,7 @@ provide() {
         need mosquitto_sub mosquitto-clients
         ;;
       RabbitMq) need rabbitmq-server rabbitmq-server ;;
-      NodeJs)
-        need node nodejs
-        need npm npm
-        ;;
+      NodeJs) require_node ;;
       Python)
         need aiosmtpd python3-aiosmtpd
         need_file /usr/lib/python3/dist-packages/jinja2 python3-jinja2

@@ -104,7 +104,7 @@ final class BaselinePrograms {
       // The command is not installed; the exception below reports that.
     }
     throw new MissingException(
-        command + " does not run here: install Node.js 18 or newer with npm, then try again");
+        command + " does not run here: install Node.js 26 or newer with npm, then try again");
   }
 
   /** Creates the folder atomically, so that two runs can fetch at the same time. */

@@ -70,7 +70,7 @@ class BaselineProgramsTest {
     assertThat(peers.has(Baselines.YJS)).isFalse();
     assertThat(peers.missing()).containsOnlyKeys(Baselines.YJS, Baselines.LORO);
     assertThat(peers.missing().values())
-        .allSatisfy(why -> assertThat(why).contains("install Node.js 18 or newer with npm"));
+        .allSatisfy(why -> assertThat(why).contains("install Node.js 26 or newer with npm"));
     assertThat(cache).doesNotExist();
   }
 
