@@ -39,7 +39,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSZ</maven.build.timestamp.format>
     <build.began>${maven.build.timestamp}</build.began>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- The names of local variables would add 1 MB to the package. For a debugger, add ",vars". -->
     <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
 
@@ -48,7 +48,7 @@
     <!-- Guice 7 breaks the embedded broker. -->
     <guice.version>6.0.0</guice.version>
     <paho.version>1.2.5</paho.version>
-    <jmdns.version>3.6.5</jmdns.version>
+    <jmdns.version>3.6.6</jmdns.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <mapdb.version>3.1.0</mapdb.version>
     <lz4.version>1.17.1</lz4.version>
@@ -84,7 +84,7 @@
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <selenium.version>4.55.0</selenium.version>
-    <axe.version>4.11.1</axe.version>
+    <axe.version>4.14.1</axe.version>
 
     <!-- A module in which no test ran is a failure. Modules whose ITs run in "mvn verify" set both to true. -->
     <tests.required>true</tests.required>
@@ -96,18 +96,16 @@
 
     <!-- build -->
     <asm.version>9.11.1</asm.version>
-    <!-- Later versions of these two need Java 21. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!--
       For the JVMs of tests: short runs, so a small compiler and collector, no verifier, and huge pages where Linux
       has them. Their agents see an idle machine without an installed service.
     -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:disable -Dechofield.fixed-load=0 -Dechofield.service-folder=/nonexistent/echofield ${test.jvm.access}</test.jvm.flags>
-    <test.jvm.access/>
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:disable -Dechofield.fixed-load=0 -Dechofield.service-folder=/nonexistent/echofield --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <!-- Lint classes that are noise: no annotation processors, no Java serialization, jars of others. -->
-    <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options</lint>
+    <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options,-this-escape</lint>
     <lint.module/>
   </properties>
 
@@ -388,7 +386,6 @@
   </dependencyManagement>
 
   <build>
-    <!-- Later versions of build-helper, enforcer, failsafe, flatten, license and surefire need Maven 3.9. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -432,7 +429,7 @@
           <!-- Maven 3 would install poms without a version, which no other project can use. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>resolveCiFriendliesOnly</flattenMode>
             <updatePomFile>true</updatePomFile>
@@ -450,7 +447,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -465,7 +462,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -483,7 +480,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <failIfNoTests>${tests.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -502,7 +499,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <failIfNoTests>${it.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -547,7 +544,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>rules</id>
@@ -558,10 +555,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>3.6.3</version>
+                    <version>3.10</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>17</version>
+                    <version>25</version>
                   </requireJavaVersion>
                   <dependencyConvergence/>
                   <bannedDependencies>
@@ -712,26 +709,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- What newer JDKs would otherwise warn about in jars of others. -->
-      <id>newer-access</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Lint classes that JDK 17 does not know yet and rejects as a flag. -->
-      <id>newer-lint</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options,-this-escape</lint>
-      </properties>
     </profile>
   </profiles>
 </project>

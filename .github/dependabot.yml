@@ -11,22 +11,6 @@ updates:
       # Guice 7 breaks the embedded broker.
       - dependency-name: com.google.inject:guice
         versions: ["[7,)"]
-      # These need Java 21.
-      - dependency-name: com.google.errorprone:error_prone_core
-        versions: ["(2.42.0,)"]
-      # These need Maven 3.9; Ubuntu 22.04 has 3.6.3.
-      - dependency-name: org.codehaus.mojo:license-maven-plugin
-        versions: ["(2.7.1,)"]
-      - dependency-name: org.codehaus.mojo:build-helper-maven-plugin
-        versions: ["[3.7,)"]
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-        versions: ["[1.9,)"]
-      - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
-        versions: ["[3.8,)"]
-      - dependency-name: org.apache.maven.plugins:maven-failsafe-plugin
-        versions: ["[3.7,)"]
-      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
-        versions: ["[3.7,)"]
   - package-ecosystem: npm
     directories: [/tools/lib/lint, /tools/lab/bench/peers, /tools/lab/src/test/*]
     schedule:
@@ -36,6 +20,6 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/*]
     schedule:
       interval: monthly

@@ -8,7 +8,7 @@ permissions:
   contents: read
 jobs:
   check:
-    name: ${{ matrix.part || 'verify' }}, Java ${{ matrix.java }}
+    name: ${{ matrix.part || 'verify' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
@@ -28,27 +28,18 @@ jobs:
           - --system --shard 8/10
           - --system --shard 9/10
           - --system --shard 10/10
-        java: ["17", "25"]
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # tests build earlier releases
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: tools/check ${{ matrix.part }}
   packages:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: tools/package "$RUNNER_TEMP/packages"
       - uses: actions/upload-artifact@v6
         with:

@@ -13,11 +13,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # tests build earlier releases
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: tools/check --long
       - uses: actions/upload-artifact@v6
         if: always()

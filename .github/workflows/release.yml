@@ -13,10 +13,9 @@ jobs:
         with:
           fetch-depth: 0 # the history dates the packages
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/tools
         with:
-          distribution: temurin
-          java-version: "17"
+          cache: ""
       - run: tools/package --release "$GITHUB_REF_NAME" "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@v6
         with:

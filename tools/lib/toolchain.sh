@@ -1,10 +1,11 @@
-# Sourced by tools/check and tools/echofield, which set root and define say and fail. Finds or installs a JDK and Maven.
+# Sourced by tools/check and tools/echofield, which set root and define say and fail. Finds Maven, and finds or installs a JDK.
 # shellcheck shell=bash disable=SC2154
 
 # shellcheck source=tools/lib/prerequisites.sh
 source "$root/tools/lib/prerequisites.sh"
 
-JAVA_MIN=17
+JAVA_MIN=25
+GET_MAVEN='put Maven 3.10 or later first on the PATH; it is at https://maven.apache.org/download.cgi'
 BUILD_ELSEWHERE='Run tools/package on a 64-bit Linux machine; its packages fit all CPUs (docs/install.md)'
 
 # Sets JAVA_HOME to a JDK that can build, or stops with exit code 69 and the next step.
@@ -14,12 +15,10 @@ require_build_tools() {
     [[ -x $JAVA_HOME/bin/javac ]] || fail "JAVA_HOME has no bin/javac: $JAVA_HOME. Name a JDK, or unset it" 69
     is_jdk "$JAVA_HOME" || fail "JAVA_HOME is older than Java $JAVA_MIN: $JAVA_HOME. Name a newer JDK, or unset it" 69
   elif ! find_jdk; then
-    type -P apt-get >/dev/null || fail "install a JDK, version $JAVA_MIN or later, and Maven; or set JAVA_HOME" 69
-    missing_packages+=("$(jdk_package)")
+    if type -P apt-get >/dev/null; then mapfile -t -O "${#missing_packages[@]}" missing_packages < <(jdk_package); fi
   fi
-  need mvn maven
   install_missing
-  [[ -n ${JAVA_HOME:-} ]] || find_jdk || fail "apt has no JDK $JAVA_MIN or later; install one and set JAVA_HOME" 69
+  [[ -n ${JAVA_HOME:-} ]] || find_jdk || fail "install a JDK $JAVA_MIN or later, such as Eclipse Temurin, and set JAVA_HOME" 69
   require_maven
   remember_jdk 2>/dev/null || true
 }
@@ -67,12 +66,12 @@ find_jdk() {
   return 1
 }
 
-# Prints the package of the oldest JDK that apt offers and that is new enough.
+# Prints the package of the oldest JDK that apt offers and that is new enough, or nothing.
 jdk_package() {
   local version
   version=$(offered_jdk)
   if [[ -z $version ]] && as_root apt-get update -qq >&2; then version=$(offered_jdk); fi
-  if [[ -n $version ]]; then echo "openjdk-$version-jdk-headless"; else echo default-jdk-headless; fi
+  [[ -z $version ]] || echo "openjdk-$version-jdk-headless"
 }
 
 offered_jdk() {
@@ -82,11 +81,12 @@ offered_jdk() {
 
 require_maven() {
   local said
+  # The Maven of Debian and Ubuntu is too old.
+  type -P mvn >/dev/null || fail "Maven is missing; $GET_MAVEN" 69
   said=$(mvn -B --version 2>&1 </dev/null) ||
     fail "Maven does not start with the JDK in $JAVA_HOME; install a newer Maven. It says: $said" 69
-  if [[ $said =~ Apache\ Maven\ ([0-9]+)\.([0-9]+)\.([0-9]+) ]] &&
-    ((BASH_REMATCH[1] * 10000 + BASH_REMATCH[2] * 100 + BASH_REMATCH[3] < 30603)); then
-    fail "${BASH_REMATCH[0]} is too old; put Maven 3.6.3 or later first on the PATH" 69
+  if [[ $said =~ Apache\ Maven\ ([0-9]+)\.([0-9]+)\.[0-9]+ ]] && ((BASH_REMATCH[1] * 100 + BASH_REMATCH[2] < 310)); then
+    fail "${BASH_REMATCH[0]} is too old; $GET_MAVEN" 69
   fi
   # Raspberry Pi OS runs 32-bit programs on a 64-bit kernel.
   if [[ $said =~ arch:\ \"([^\"]+) ]]; then require_protoc_for "${BASH_REMATCH[1]}"; fi

@@ -21,7 +21,7 @@ from users import outer_class
 WORKER = Path(__file__).with_name("TestWorker.java")
 COMPILER_FLAGS = (
     *("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xshare:auto"),
-    *("-nowarn", "-proc:none", "--release", "17", "-parameters", "-g", "-XDstringConcat=inline"),
+    *("-nowarn", "-proc:none", "--release", "25", "-parameters", "-g", "-XDstringConcat=inline"),
 )
 MAVEN = ("mvn", "-B", "-ntp", "-T", "1C", "-q", "-Dstyle.color=never")
 CLASS_PATH_GOAL = ("dependency:build-classpath", "-Dmdep.includeScope=test", "-Dmdep.outputFile=target/test-classpath")

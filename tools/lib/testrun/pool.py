@@ -1,7 +1,6 @@
 """Runs test classes in a few JVMs side by side."""
 
 import os
-import re
 import shutil
 import signal
 import subprocess
@@ -26,8 +25,6 @@ TESTS_PER_CORE_MAX = 3
 # A test at full size runs dozens of agents.
 LONG_TESTS_PER_CORE_MAX = 1
 CPU_SAMPLE_SECONDS = 0.5
-# The JDK that the pom's profile newer-access begins with.
-NEWER_FLAGS_FROM = 24
 
 
 @dataclass
@@ -245,11 +242,5 @@ class Pool:
 
 def _jvm_flags(project: Project) -> list[str]:
     """Those that the pom gives to its own test runs, too."""
-    said = subprocess.run([java_program("java"), "-version"], capture_output=True, text=True, check=True).stderr
-    version = re.search(r'version "(\d+)', said)
     pom = ElementTree.parse(project.root / "pom.xml")
-    # The last value is that of the profile for newer JDKs.
-    access = [node.text or "" for node in pom.iter(POM + "test.jvm.access")]
-    is_new = version is not None and int(version[1]) >= NEWER_FLAGS_FROM
-    flags = next(pom.iter(POM + "test.jvm.flags")).text or ""
-    return ["-ea", *flags.replace("${test.jvm.access}", "".join(access[-1:]) if is_new else "").split()]
+    return ["-ea", *(next(pom.iter(POM + "test.jvm.flags")).text or "").split()]

@@ -33,7 +33,6 @@ final class ChildCommand {
   /** Class path entry of the broker's jars, relative to a distribution's home. */
   private static final String BROKER_JARS = String.join(File.separator, "", "lib", "broker", "*");
 
-  private static final int UNSAFE_MEMORY_FLAG_SINCE = 24;
   private static final int FINAL_FIELD_FLAG_SINCE = 26;
   private static final Set<String> INHERITED_VARIABLES =
       Set.of("PATH", "LANG", "LC_ALL", "TZ", "HOME", Signals.SUSPEND_VARIABLE);
@@ -113,11 +112,9 @@ final class ChildCommand {
             "-Djava.io.tmpdir=" + folders.temporary(),
             "-Djna.tmpdir=" + folders.temporary(),
             "-Dstdout.encoding=UTF-8",
-            "-Dstderr.encoding=UTF-8"));
-    if (!javaRemoved && javaVersion >= UNSAFE_MEMORY_FLAG_SINCE) {
-      arguments.add("--enable-native-access=ALL-UNNAMED");
-      arguments.add("--sun-misc-unsafe-memory-access=allow");
-    }
+            "-Dstderr.encoding=UTF-8",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow"));
     if (!javaRemoved && javaVersion >= FINAL_FIELD_FLAG_SINCE) {
       arguments.add("--enable-final-field-mutation=ALL-UNNAMED");
     }

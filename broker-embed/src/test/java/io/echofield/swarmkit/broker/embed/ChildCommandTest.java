@@ -28,14 +28,13 @@ class ChildCommandTest {
 
   @Test
   void argumentsEndWithClassPathAndMainAndHoldNoSettings() {
-    List<String> arguments = ChildCommand.arguments("a.jar", BrokerFolders.of(Path.of("/x")), 17);
+    List<String> arguments = ChildCommand.arguments("a.jar", BrokerFolders.of(Path.of("/x")), 25);
     assertThat(arguments).endsWith("-cp", "a.jar", BrokerMain.class.getName());
     assertThat(arguments).contains("-Djava.io.tmpdir=/x/tmp", "-Xmx160m");
-    assertThat(arguments).doesNotContain("--sun-misc-unsafe-memory-access=allow");
   }
 
   @Test
-  void newerJavaGetsTheFlagsThatKeepItQuiet() {
+  void javaGetsTheFlagsThatKeepItQuiet() {
     assertThat(ChildCommand.arguments("a", BrokerFolders.of(Path.of("/x")), 25))
         .contains("--sun-misc-unsafe-memory-access=allow");
   }

@@ -14,9 +14,6 @@ import java.util.concurrent.TimeUnit;
  * @param flags the JVM flags, including the class path
  */
 record QuickJvm(List<String> flags) {
-  /** From this version on a JVM warns on stderr about calls in MapDB and protobuf. */
-  private static final int VERSION_THAT_WARNS = 24;
-
   private static final int TRAINING_BATCHES = 60;
   private static final long TRAINING_SECONDS_MAX = 60;
 
@@ -29,10 +26,8 @@ record QuickJvm(List<String> flags) {
     List<String> flags =
         new ArrayList<>(
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m", "-XX:-UsePerfData"));
-    if (Runtime.version().feature() >= VERSION_THAT_WARNS) {
-      flags.add("--enable-native-access=ALL-UNNAMED");
-      flags.add("--sun-misc-unsafe-memory-access=allow");
-    }
+    flags.add("--enable-native-access=ALL-UNNAMED");
+    flags.add("--sun-misc-unsafe-memory-access=allow");
     flags.add("-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
     flags.add("-Dslf4j.internal.verbosity=ERROR");
     flags.addAll(List.of("-cp", System.getProperty("java.class.path")));

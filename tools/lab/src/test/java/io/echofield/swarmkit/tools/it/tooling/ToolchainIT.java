@@ -37,7 +37,7 @@ class ToolchainIT extends InLab {
         .isZero();
     program(
         "bin/mvn",
-        "case $* in *--version) echo Apache Maven 3.6.3 ;; *) echo \"$JAVA_HOME\" >../built; exit 1 ;; esac");
+        "case $* in *--version) echo Apache Maven 3.10.0 ;; *) echo \"$JAVA_HOME\" >../built; exit 1 ;; esac");
   }
 
   @Test
@@ -56,16 +56,16 @@ class ToolchainIT extends InLab {
   @CsvSource(
       delimiter = '|',
       value = {
-        "bin/mvn | echo Apache Maven 3.6.0 | Maven 3.6.3 or later",
+        "bin/mvn | echo Apache Maven 3.9.11 | Maven 3.10 or later",
         "bin/mvn | echo cannot load a class; false | cannot load a class",
-        "bin/mvn | echo 'Apache Maven 3.9.9, arch: \"arm\"' | tools/package on a 64-bit",
+        "bin/mvn | echo 'Apache Maven 4.0.0, arch: \"arm\"' | tools/package on a 64-bit",
         "bin/uname | case $1 in -s) echo Linux ;; *) echo armv7l ;; esac | tools/package on a 64-bit",
         "bin/uname | echo Darwin | needs Linux",
-        "jdk/bin/javac | echo javac 11.0.26 | older than Java 17",
-        "jdk/bin/javac | echo javac 1.8.0_402 | older than Java 17"
+        "jdk/bin/javac | echo javac 21.0.1 | older than Java 25",
+        "jdk/bin/javac | echo javac 1.8.0_402 | older than Java 25"
       })
   void bothStopWithTheNextStep(String name, String script, String advice) throws Exception {
-    program("jdk/bin/javac", "echo javac 21.0.1");
+    program("jdk/bin/javac", "echo javac 25.0.1");
     program(name, script);
 
     for (String command : COMMANDS) {
@@ -80,7 +80,7 @@ class ToolchainIT extends InLab {
   @Test
   void theJdkBuildsAndRunsIfTheDefaultJavaIsTooOld() throws Exception {
     Path jdk = Path.of(System.getProperty("java.home"));
-    program("bin/java", "echo 'openjdk version \"11.0.26\"'");
+    program("bin/java", "echo 'openjdk version \"21.0.1\"'");
     program("bin/javac", "exec '" + jdk + "/bin/javac' \"$@\"");
 
     type("env -u JAVA_HOME tools/echofield version");
@@ -90,7 +90,7 @@ class ToolchainIT extends InLab {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource({"Debian 12, 17, 17", "Debian 13, 25 21, 21", "Ubuntu 22.04, 11 17 18 21 8, 17"})
+  @CsvSource({"Debian 13, 25 21, 25", "a later system, 8 26 21 25, 25"})
   void aptInstallsItsOldestJdkThatIsNewEnough(String system, String offered, int chosen)
       throws Exception {
     program("bin/apt-cache", "printf 'openjdk-%s-jdk-headless - OpenJDK\\n' " + offered);
