@@ -3,7 +3,7 @@
 
 # What jdeps finds in the jars, and what they load by name. java.desktop has java.beans, which the broker needs.
 IMAGE_MODULES=java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.sasl,java.sql,java.xml
-IMAGE_MODULES+=,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
+IMAGE_MODULES+=,jdk.crypto.cryptoki,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
 
 # What the launcher and the agent call, and what simple scripts expect.
 IMAGE_PROGRAMS=(sh bash basename cat chmod cp cut date df dirname du echo env false find flock grep gzip head id ln ls mkdir mktemp mv
@@ -31,13 +31,11 @@ image_programs() {
 
 # image_system TREE: Java, the programs, their libraries, and for scanners and lawyers the Debian packages that they are from.
 image_system() {
-  local tree=$1 modules=$IMAGE_MODULES jdk file package files=() nss
+  local tree=$1 jdk file package files=() nss
   jdk=$(image_jdk)
   mkdir -p "$tree"/{etc,opt,usr/{bin,lib,lib64},var/lib/dpkg/status.d}
   for file in bin lib lib64; do ln -s "usr/$file" "$tree/$file"; done
-  # Later versions of Java have its generators in java.base.
-  [[ $("$jdk/bin/java" --list-modules) != *jdk.random@* ]] || modules+=,jdk.random
-  "$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-header-files --no-man-pages --output "$tree/opt/java"
+  "$jdk/bin/jlink" --add-modules "$IMAGE_MODULES" --strip-java-debug-attributes --no-header-files --no-man-pages --output "$tree/opt/java"
   # Graphics and sound are never loaded, and would need libraries of their own.
   rm -f "$tree"/opt/java/lib/lib{awt*,fontmanager,freetype,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}.so
   for file in "${IMAGE_PROGRAMS[@]}"; do

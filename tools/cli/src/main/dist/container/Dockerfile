@@ -1,13 +1,11 @@
 # An image on Debian, for another CPU type or with further programs. Its context is the folder that tools/package wrote:
 #
 #   docker build -t echofield tools/target/packages
-ARG BASE=debian:12-slim
+ARG BASE=debian:13-slim
 FROM $BASE
 
-# The oldest Java from 17 on that the base has; its default may be older.
 RUN apt-get update \
-    && java=$(apt-cache search --names-only '^openjdk-(17|2[1-9]|[3-9][0-9])-jre-headless$' | cut -d' ' -f1 | sort | head -n 1) \
-    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${java:?apt has no Java 17 or later}" iputils-ping tzdata \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends openjdk-25-jre-headless iputils-ping tzdata \
     && rm -rf /var/lib/apt/lists/*
 
 ADD echofield-[0-9]*.tar.gz echofield-broker-*.tar.gz /opt/
