@@ -113,16 +113,15 @@ final class LibraryPacker {
   /** Keeps the licences too, but not the signature and the manifest with its checksums. */
   private static Map<String, byte[]> reachablePart(Map<String, byte[]> jar, Reachable reachable) {
     Map<String, byte[]> kept = new LinkedHashMap<>();
-    jar.forEach(
-        (name, bytes) -> {
-          if (!name.contains("/") || name.startsWith("META-INF/maven/")) {
-            kept.put(name, bytes);
-          } else if (reachable.classes.containsKey(name)) {
-            kept.put(relocate(name), relocate(reachable.shrink(name)));
-          } else if (reachable.services.contains(name)) {
-            kept.put(relocate(name), relocate(new String(bytes, UTF_8)).getBytes(UTF_8));
-          }
-        });
+    jar.forEach((name, bytes) -> {
+      if (!name.contains("/") || name.startsWith("META-INF/maven/")) {
+        kept.put(name, bytes);
+      } else if (reachable.classes.containsKey(name)) {
+        kept.put(relocate(name), relocate(reachable.shrink(name)));
+      } else if (reachable.services.contains(name)) {
+        kept.put(relocate(name), relocate(new String(bytes, UTF_8)).getBytes(UTF_8));
+      }
+    });
     return kept;
   }
 

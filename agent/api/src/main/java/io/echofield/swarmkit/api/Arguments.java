@@ -26,11 +26,10 @@ public record Arguments(Map<String, Object> values) {
   public Instant time(String name) {
     String text = text(name);
     return PointInTime.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "`%s` must be a time like 2026-12-24T18:00:00Z but was \"%s\""
-                        .formatted(name, text)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "`%s` must be a time like 2026-12-24T18:00:00Z but was \"%s\""
+                    .formatted(name, text)));
   }
 
   public Optional<String> optionalText(String name) {

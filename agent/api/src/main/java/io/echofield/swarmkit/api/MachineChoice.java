@@ -109,10 +109,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     wanted.forEach(name -> found.addAll(matching(name, nameByKey)));
     names.stream()
         .filter(name -> name.startsWith(EXCLUDE_PREFIX))
-        .forEach(
-            name ->
-                matching(name.substring(EXCLUDE_PREFIX.length()), nameByKey)
-                    .forEach(found::remove));
+        .forEach(name ->
+            matching(name.substring(EXCLUDE_PREFIX.length()), nameByKey).forEach(found::remove));
     List<Author> machines = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Author machine : found) {
@@ -193,9 +191,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   private static List<Author> matching(String pattern, SortedMap<Author, String> nameByKey) {
     List<Author> found =
         nameByKey.keySet().stream()
-            .filter(
-                machine ->
-                    matches(pattern, nameByKey.get(machine)) || pattern.equals(machine.toString()))
+            .filter(machine ->
+                matches(pattern, nameByKey.get(machine)) || pattern.equals(machine.toString()))
             .sorted(Comparator.comparing(one -> nameByKey.get(one), NaturalOrder.NAMES))
             .toList();
     if (found.isEmpty()) {

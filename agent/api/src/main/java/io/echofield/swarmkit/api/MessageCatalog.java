@@ -108,15 +108,14 @@ public final class MessageCatalog {
   private static String expand(String template, Reason reason) {
     return PLACEHOLDER
         .matcher(template)
-        .replaceAll(
-            placeholder -> {
-              String optional = placeholder.group(4);
-              String text =
-                  optional == null ? value(placeholder, reason) : expandOptional(optional, reason);
-              boolean needsFullStop =
-                  placeholder.group(5) != null && !SENTENCE_END.matcher(text).find();
-              return Matcher.quoteReplacement(needsFullStop ? text + "." : text);
-            });
+        .replaceAll(placeholder -> {
+          String optional = placeholder.group(4);
+          String text =
+              optional == null ? value(placeholder, reason) : expandOptional(optional, reason);
+          boolean needsFullStop =
+              placeholder.group(5) != null && !SENTENCE_END.matcher(text).find();
+          return Matcher.quoteReplacement(needsFullStop ? text + "." : text);
+        });
   }
 
   private static String expandOptional(String template, Reason reason) {

@@ -71,14 +71,13 @@ public final class NodeClient {
       repeatUntilIndexed(node -> node.ledger().index().advanceAll());
       // Check the index again afterwards: the query itself may detect a damaged task file.
       answer =
-          query(
-              node -> {
-                Optional<T> result = Optional.of(query.apply(node));
-                if (node.ledger().index().unreadEntries() != 0) {
-                  return Optional.empty();
-                }
-                return result;
-              });
+          query(node -> {
+            Optional<T> result = Optional.of(query.apply(node));
+            if (node.ledger().index().unreadEntries() != 0) {
+              return Optional.empty();
+            }
+            return result;
+          });
     }
     return answer.get();
   }
@@ -125,9 +124,8 @@ public final class NodeClient {
           page,
           (node, slice) ->
               slice.stream()
-                  .flatMap(
-                      sortKey ->
-                          node.ledger().task(sortKey.task()).filter(filter::matches).stream())
+                  .flatMap(sortKey ->
+                      node.ledger().task(sortKey.task()).filter(filter::matches).stream())
                   .forEach(task -> read.accept(node, task)));
     } while (page.size() == PAGE_TASKS);
   }
@@ -141,11 +139,10 @@ public final class NodeClient {
   }
 
   public void run(Consumer<SwarmNode> step) {
-    query(
-        node -> {
-          step.accept(node);
-          return true;
-        });
+    query(node -> {
+      step.accept(node);
+      return true;
+    });
   }
 
   /** Runs a command and returns its answer, which includes the task ID. */

@@ -131,13 +131,12 @@ public final class PointInTime {
       return Optional.of(toInstant(today.plusDays(1), time, now));
     }
     return parseWeekday(days.get(0))
-        .map(
-            day -> {
-              LocalDate later = today.with(TemporalAdjusters.next(day));
-              return clocks.isEmpty()
-                  ? toInstant(later, time, now)
-                  : nextOccurrence(today.with(TemporalAdjusters.nextOrSame(day)), later, time, now);
-            });
+        .map(day -> {
+          LocalDate later = today.with(TemporalAdjusters.next(day));
+          return clocks.isEmpty()
+              ? toInstant(later, time, now)
+              : nextOccurrence(today.with(TemporalAdjusters.nextOrSame(day)), later, time, now);
+        });
   }
 
   /** Returns {@code time} on {@code day}, or on {@code later} if that has already passed. */

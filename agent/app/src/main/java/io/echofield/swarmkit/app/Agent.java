@@ -240,12 +240,11 @@ public final class Agent implements NodeHost, AutoCloseable {
         opened
             .driver()
             .ended()
-            .thenAccept(
-                cause -> {
-                  if (node == opened && !changing) {
-                    ended.complete(cause);
-                  }
-                });
+            .thenAccept(cause -> {
+              if (node == opened && !changing) {
+                ended.complete(cause);
+              }
+            });
   }
 
   /**

@@ -54,11 +54,10 @@ public record RunningAgent(
    */
   public AgentCalls calls(int timeoutMillis) throws IOException {
     ApiToken token =
-        TimedFileReads.await(
-            () ->
-                stranger.isPresent()
-                    ? ApiToken.read(tokenFile, stranger.get())
-                    : ApiToken.read(tokenFile));
+        TimedFileReads.await(() ->
+            stranger.isPresent()
+                ? ApiToken.read(tokenFile, stranger.get())
+                : ApiToken.read(tokenFile));
     return new HttpAgentCalls(
         http.host(),
         http.port(),

@@ -205,10 +205,9 @@ class ActionsOfOthersIT {
     ok(base, "swarm.pause", Map.of("until", now.plusSeconds(12).toString(), "reason", "a router"));
     await(TIMEOUT).until(() -> problems(van).matches(".*code=swarm-paused-until.*note=a router.*"));
     await(TIMEOUT)
-        .until(
-            () ->
-                String.valueOf(ok(base, "overview").rows("problems"))
-                    .matches(".*code=paused-until[^}]*node=van, note=a pump.*"));
+        .until(() ->
+            String.valueOf(ok(base, "overview").rows("problems"))
+                .matches(".*code=paused-until[^}]*node=van, note=a pump.*"));
     await(TIMEOUT).until(() -> !problems(van).contains("code=swarm-paused"));
     assertThat(problems(van)).contains("code=paused-until");
   }

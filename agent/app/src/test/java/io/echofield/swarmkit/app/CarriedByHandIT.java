@@ -68,9 +68,8 @@ class CarriedByHandIT {
           .as("what a file for van-2 would need")
           .isEqualTo(List.of());
       assertThat(names(stick.resolve("echofield")))
-          .allMatch(
-              name ->
-                  name.matches("(base|van-2)-[0-9a-f]{8}[.][0-9]+[.]bundle|parcels-[0-9a-f]{8}"));
+          .allMatch(name ->
+              name.matches("(base|van-2)-[0-9a-f]{8}[.][0-9]+[.]bundle|parcels-[0-9a-f]{8}"));
 
       await(TIMEOUT)
           .until(() -> asSeenBy(base).get("reason").equals("no news since the last visit"));

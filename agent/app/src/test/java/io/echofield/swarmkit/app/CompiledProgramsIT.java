@@ -33,7 +33,8 @@ class CompiledProgramsIT {
             log-flow if flow_lpm > 40 for 1 cycles
             round ended true
             read-meter: north: 1207 m3
-            the rule ran true""");
+            the rule ran true\
+            """);
   }
 
   @Test
@@ -46,7 +47,8 @@ class CompiledProgramsIT {
             disk 3000
             clean-own-temp if disk_free_pct < 10 for 3 cycles
             round ended true
-            read-meter: north: 1207 m3""");
+            read-meter: north: 1207 m3\
+            """);
   }
 
   @Test

@@ -38,20 +38,15 @@ class DataUseIT {
       try (Agent again = TestAgents.start(folder, "a", place + "?name=lte&metered=50MB a month");
           Agent other = TestAgents.start(folder, "b", place)) {
         await(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(traffic(again))
-                        .containsEntry("left", 0L)
-                        .containsEntry("slower", 4));
+            .untilAsserted(() ->
+                assertThat(traffic(again)).containsEntry("left", 0L).containsEntry("slower", 4));
         TestAgents.ok(
             again,
             "task.add",
             Map.of("action", "notify", "on", "a", "params", Map.of("text", "x")));
         await(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(TestAgents.ok(other, "task.list", Map.of()).rows("tasks"))
-                        .hasSize(1));
+            .untilAsserted(() ->
+                assertThat(TestAgents.ok(other, "task.list", Map.of()).rows("tasks")).hasSize(1));
       }
       assertThat(file).content().contains("\"slower\":4");
     }

@@ -45,11 +45,10 @@ class DeafBrokerIT {
       ApiAnswer outbox = ok(a, "outbox.show", Map.of("link", "deaf"));
       assertThat(outbox.rows("entries").get(0)).containsEntry("kind", "create");
       await(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(ok(a, "link.show", Map.of("link", "deaf")).document().toString())
-                      .contains("state=down")
-                      .contains("accepts this node's messages but delivers none to it"));
+          .untilAsserted(() ->
+              assertThat(ok(a, "link.show", Map.of("link", "deaf")).document().toString())
+                  .contains("state=down")
+                  .contains("accepts this node's messages but delivers none to it"));
       assertThat(ok(a, "outbox.show", Map.of("link", "deaf")).text("reason"))
           .startsWith("the link is down: the broker at 127.0.0.1:" + door.port());
       ApiAnswer wrong = a.api().call("outbox.show", Map.of("link", "dear"));

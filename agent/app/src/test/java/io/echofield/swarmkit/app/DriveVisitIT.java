@@ -105,10 +105,8 @@ class DriveVisitIT {
   void aSwarmThatEncryptsFillsAnEmptyDriveAndSaysIfItIsRemovedEarly() throws Exception {
     ok(base, "swarm.remove", Map.of("node", "station"));
     await(TIMEOUT)
-        .until(
-            () ->
-                Boolean.TRUE.equals(
-                    ok(base, "swarm.encrypt", Map.of()).document().get("encrypted")));
+        .until(() ->
+            Boolean.TRUE.equals(ok(base, "swarm.encrypt", Map.of()).document().get("encrypted")));
     assertThat(visit(base).text("state")).isEqualTo("done");
 
     assertThat(call(base, "early").text("state")).isEqualTo("copying");

@@ -42,10 +42,9 @@ class EventsIT {
   void aListenerReceivesEventsOfTasksMachinesAndProblems() throws Exception {
     String link = "file:" + folder.resolve("shared");
     try (Agent base = TestAgents.start(folder, "base", link)) {
-      base.listen(
-          event -> {
-            throw new IllegalStateException("a listener's own fault");
-          });
+      base.listen(event -> {
+        throw new IllegalStateException("a listener's own fault");
+      });
       AutoCloseable listening = base.listen(events::add);
 
       String id = ok(base, "task.add", NOTIFY).text("id");
@@ -141,11 +140,10 @@ class EventsIT {
   /** Returns each event as its kind and these fields. */
   private List<String> seen(String... fields) {
     return events.stream()
-        .map(
-            one ->
-                Stream.concat(Stream.of("event"), Stream.of(fields))
-                    .map(name -> String.valueOf(one.get(name)))
-                    .collect(Collectors.joining(" ")))
+        .map(one ->
+            Stream.concat(Stream.of("event"), Stream.of(fields))
+                .map(name -> String.valueOf(one.get(name)))
+                .collect(Collectors.joining(" ")))
         .toList();
   }
 }

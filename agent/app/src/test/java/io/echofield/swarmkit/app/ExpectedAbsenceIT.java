@@ -45,19 +45,18 @@ class ExpectedAbsenceIT {
           .extracting(row -> row.get("refuses"))
           .containsExactly(false, true);
       assertThat(overview(base).rows("problems"))
-          .anySatisfy(
-              row ->
-                  assertThat(row)
-                      .containsEntry(
-                          "fields",
-                          Map.of(
-                              "node",
-                              "base",
-                              "cause",
-                              "webhook at 127.0.0.1 answered 403: no such key"))
-                      .containsEntry("code", "notices-refused")
-                      .containsEntry("command", "echofield notices test")
-                      .containsEntry("by_itself", false));
+          .anySatisfy(row ->
+              assertThat(row)
+                  .containsEntry(
+                      "fields",
+                      Map.of(
+                          "node",
+                          "base",
+                          "cause",
+                          "webhook at 127.0.0.1 answered 403: no such key"))
+                  .containsEntry("code", "notices-refused")
+                  .containsEntry("command", "echofield notices test")
+                  .containsEntry("by_itself", false));
       assertThat(base.api().call("status", Map.of()).document().get("notices"))
           .hasToString(
               "{text=notices go to webhook at 127.0.0.1 and webhook at 127.0.0.1,"

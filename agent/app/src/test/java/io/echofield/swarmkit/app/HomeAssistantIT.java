@@ -36,11 +36,10 @@ class HomeAssistantIT {
         Process again =
             broker.client("mosquitto_sub", "-R", "-t", DEVICES, "-C", "3", "-F", "%t", "-W", "30");
         await(SOON)
-            .until(
-                () -> {
-                  say(broker, "homeassistant/status", "online");
-                  return !again.isAlive();
-                });
+            .until(() -> {
+              say(broker, "homeassistant/status", "online");
+              return !again.isAlive();
+            });
         assertThat(output(again).lines()).contains(device("base"), device("van"));
       }
       await(SOON).until(() -> state(base, "van").equals("offline"));

@@ -197,9 +197,8 @@ class KeyChangeIT {
 
   private List<Entry> removeOld() throws Exception {
     List<Member> members = new ArrayList<>();
-    keys.forEach(
-        (name, key) ->
-            members.add(new Member(new NodeId(name), key.author(), key.publicKey(), List.of())));
+    keys.forEach((name, key) ->
+        members.add(new Member(new NodeId(name), key.author(), key.publicKey(), List.of())));
     RosterComposer composer =
         new RosterComposer(
             swarm.credentials().swarmId(),

@@ -37,12 +37,10 @@ class OrdersIT {
         join(van, base);
         until(() -> !base.api().call("task.actions", Map.of("node", "van")).isError());
         // Its card may come before its first health report; until then it counts as away.
-        until(
-            () ->
-                ok(base, "node.list", Map.of()).rows("nodes").stream()
-                    .anyMatch(
-                        row ->
-                            row.get("node").equals("van") && !row.get("state").equals("silent")));
+        until(() ->
+            ok(base, "node.list", Map.of()).rows("nodes").stream()
+                .anyMatch(
+                    row -> row.get("node").equals("van") && !row.get("state").equals("silent")));
         assertThat(checked(base, "update-maps").text("next")).contains("actions.d/update-maps");
         assertThat(checked(base, "reboot").text("next")).contains("accept: {orders: true}");
         assertThat(cause(base, add(base, "reboot"))).isEqualTo("failed-no-orders");
@@ -180,12 +178,11 @@ class OrdersIT {
         """;
     assertThat(settings("van", file.formatted(false)).remediation().orders().actions()).isEmpty();
     assertThat(settings("van", file.formatted(true)).remediation().orders().actions())
-        .extracting(
-            order ->
-                order.name()
-                    + " "
-                    + order.fixed()
-                    + order.variable().stream().map(one -> one.kind().allowed()).toList())
+        .extracting(order ->
+            order.name()
+                + " "
+                + order.fixed()
+                + order.variable().stream().map(one -> one.kind().allowed()).toList())
         .containsExactly(
             "reboot {program=/bin/true}[true or false]", "restart {}[db, web or wwan0]");
   }

@@ -119,10 +119,9 @@ class PageHostIT {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       Link link = Link.of(agent);
       await(Duration.ofSeconds(30))
-          .untilAsserted(
-              () ->
-                  assertThat(get(link.request("/page/health.show")).body())
-                      .containsPattern("\"mem_pct\"[^}]*\"degraded\":90,\"critical\":97"));
+          .untilAsserted(() ->
+              assertThat(get(link.request("/page/health.show")).body())
+                  .containsPattern("\"mem_pct\"[^}]*\"degraded\":90,\"critical\":97"));
     }
   }
 

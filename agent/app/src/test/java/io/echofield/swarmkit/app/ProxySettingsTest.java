@@ -109,11 +109,10 @@ class ProxySettingsTest {
         .isInstanceOf(ProxyException.class)
         .hasMessageStartingWith("cannot read the password file ");
     assertThat(loaded.obstacles())
-        .anySatisfy(
-            line ->
-                assertThat(line)
-                    .contains("there is no password file ")
-                    .endsWith("; the proxy cannot be used until this is fixed"));
+        .anySatisfy(line ->
+            assertThat(line)
+                .contains("there is no password file ")
+                .endsWith("; the proxy cannot be used until this is fixed"));
   }
 
   private static String shown(SettingsResult.Loaded loaded, String key) {

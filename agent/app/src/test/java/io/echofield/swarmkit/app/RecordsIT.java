@@ -99,10 +99,9 @@ class RecordsIT {
             SIGN.command(Map.of("type", "sign", "subject", "door", "number", "9", "value", "?")));
 
     await(WAIT)
-        .until(
-            () ->
-                summaries(base).containsAll(List.of("sign gate: x", MOOD.name() + ": busy"))
-                    && summaries(van).equals(summaries(base)));
+        .until(() ->
+            summaries(base).containsAll(List.of("sign gate: x", MOOD.name() + ": busy"))
+                && summaries(van).equals(summaries(base)));
     for (Agent agent : List.of(base, van, base)) {
       assertThat(values(agent, SIGN)).containsExactly("base door: ", "base gate: closed");
       assertThat(values(agent, MOOD)).containsExactly("base : calm", "van : busy");
@@ -142,16 +141,13 @@ class RecordsIT {
     assertThat(van.node().features().records().tasksToRetain(client(van)))
         .hasSize(INSTALLATIONS + 86 + 1);
     IntStream.range(0, 200)
-        .forEach(
-            number ->
-                client(base)
-                    .write(new Command.RecordTask(new ActionName("notify"), new TreeMap<>())));
+        .forEach(number ->
+            client(base).write(new Command.RecordTask(new ActionName("notify"), new TreeMap<>())));
 
     await(WAIT)
-        .until(
-            () ->
-                recordTasks(base) == INSTALLATIONS + 86 + 1
-                    && recordTasks(van) == INSTALLATIONS + 86 + 1);
+        .until(() ->
+            recordTasks(base) == INSTALLATIONS + 86 + 1
+                && recordTasks(van) == INSTALLATIONS + 86 + 1);
     for (Agent agent : List.of(base, van)) {
       assertThat(values(agent, MOOD))
           .containsExactly("van small: calm", "van " + subject + ": " + largest);
@@ -290,13 +286,12 @@ class RecordsIT {
         client(agent)
             .write(new Command.RecordTask(new ActionName(action), new TreeMap<>(parameters)));
     return client(agent)
-        .query(
-            node ->
-                agent
-                    .node()
-                    .features()
-                    .records()
-                    .summary(node, node.ledger().task(id.key()).orElseThrow()));
+        .query(node ->
+            agent
+                .node()
+                .features()
+                .records()
+                .summary(node, node.ledger().task(id.key()).orElseThrow()));
   }
 
   private static List<Object> summaries(Agent agent) {

@@ -145,10 +145,9 @@ class RunningAgentsTest {
     assertThat(agents().list()).containsExactly(a);
     assertThat(files(service))
         .hasSize(2)
-        .allSatisfy(
-            file ->
-                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                    .isEqualTo("rw-r-----"));
+        .allSatisfy(file ->
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-r-----"));
     List<RunningAgent> seen = elsewhere().list();
     assertThat(seen).hasSize(1);
     assertThat(seen.get(0).tokenFile()).hasParent(service);

@@ -65,22 +65,19 @@ class SameNameIT {
     b.call("task.add", Map.of("action", "notify", "on", NAME, "params", Map.of("text", "b")));
     for (AgentCalls agent : List.of(a, b)) {
       await(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(rows(agent, "task.list", "tasks"))
-                      .extracting(task -> task.get("status"))
-                      .containsExactly("done", "done"));
+          .untilAsserted(() ->
+              assertThat(rows(agent, "task.list", "tasks"))
+                  .extracting(task -> task.get("status"))
+                  .containsExactly("done", "done"));
       for (String call : List.of("status", "node.list")) {
         await(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(rows(agent, call, "problems"))
-                        .anySatisfy(
-                            problem -> {
-                              assertThat(problem).containsEntry("code", "same-name");
-                              assertThat(problem.get("fields").toString())
-                                  .contains("count=2", "name=" + NAME, "(this node)");
-                            }));
+            .untilAsserted(() ->
+                assertThat(rows(agent, call, "problems"))
+                    .anySatisfy(problem -> {
+                      assertThat(problem).containsEntry("code", "same-name");
+                      assertThat(problem.get("fields").toString())
+                          .contains("count=2", "name=" + NAME, "(this node)");
+                    }));
       }
       assertThat(rows(agent, "node.list", "nodes"))
           .extracting(node -> (String) node.get("node"))
@@ -88,10 +85,9 @@ class SameNameIT {
           .anyMatch(node -> node.startsWith(NAME + " (key "));
     }
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(a.call("ledger.hash", Map.of()).document().get("ledger"))
-                    .isEqualTo(b.call("ledger.hash", Map.of()).document().get("ledger")));
+        .untilAsserted(() ->
+            assertThat(a.call("ledger.hash", Map.of()).document().get("ledger"))
+                .isEqualTo(b.call("ledger.hash", Map.of()).document().get("ledger")));
   }
 
   private Agent start(String machine, String link) throws AgentException {

@@ -52,18 +52,16 @@ class SchedulesIT {
       assertThat(tasks(van)).isEqualTo(before);
       assertThat(ok(base, "schedule.list", Map.of("node", "van")).rows("schedules"))
           .singleElement()
-          .satisfies(
-              row ->
-                  assertThat(row)
-                      .containsEntry("schedule", "update-maps")
-                      .containsKeys("last_run", "next_run"));
+          .satisfies(row ->
+              assertThat(row)
+                  .containsEntry("schedule", "update-maps")
+                  .containsKeys("last_run", "next_run"));
       assertThat(ok(base, "overview", Map.of()).document()).containsEntry("has_schedules", true);
 
       Files.createFile(fault);
-      until(
-          () ->
-              Files.readString(alerts)
-                  .contains("update-maps has failed, the script ended with exit code 23"));
+      until(() ->
+          Files.readString(alerts)
+              .contains("update-maps has failed, the script ended with exit code 23"));
       assertThat(state(base)).isEqualTo("failed");
       // The task is a problem of its own if this machine has a worse reading.
       assertThat(problems(base))
@@ -76,11 +74,10 @@ class SchedulesIT {
           .hasSize(1);
 
       Files.delete(fault);
-      until(
-          () ->
-              state(base).equals("done")
-                  && tasks(base).size() == before.size() + 2
-                  && !tasks(base).contains("failed"));
+      until(() ->
+          state(base).equals("done")
+              && tasks(base).size() == before.size() + 2
+              && !tasks(base).contains("failed"));
       assertThat(tasks(base)).contains("cancelled", "done");
       until(() -> !problems(base).contains("schedule-failed"));
     }
@@ -102,11 +99,10 @@ class SchedulesIT {
     String schedules = "schedules: [{do: update-maps, cron: '@reboot'}, {do: tick, every: 1s}]";
     Path state = folder.resolve("van/schedules.json");
     try (Agent van = start("van", schedules)) {
-      until(
-          () ->
-              Files.exists(state)
-                  && row(van, "tick").containsKey("last_run")
-                  && !stateOf(van, "update-maps").equals("running"));
+      until(() ->
+          Files.exists(state)
+              && row(van, "tick").containsKey("last_run")
+              && !stateOf(van, "update-maps").equals("running"));
     }
     // Whether it has run so far depends on how long this machine is up.
     Files.writeString(log(), "");
@@ -182,10 +178,9 @@ class SchedulesIT {
       until(() -> String.valueOf(row(van).get("reason")).contains("paused"));
       ok(van, "task.add", Map.of("action", "long"));
       ok(van, "agent.resume", Map.of());
-      until(
-          () ->
-              lines().contains("began")
-                  && String.valueOf(row(van).get("reason")).matches(".*other.action.*"));
+      until(() ->
+          lines().contains("began")
+              && String.valueOf(row(van).get("reason")).matches(".*other.action.*"));
       Files.delete(hold);
       until(() -> lines().contains("ended"));
       awaitRuns(1);

@@ -406,10 +406,9 @@ class SharedSettingsIT {
 
   private static ApiAnswer ended(Agent agent, String id) {
     await(TIMEOUT)
-        .until(
-            () ->
-                List.of("done", "failed")
-                    .contains(ok(agent, "task.show", Map.of("id", id)).text("task", "status")));
+        .until(() ->
+            List.of("done", "failed")
+                .contains(ok(agent, "task.show", Map.of("id", id)).text("task", "status")));
     return ok(agent, "task.show", Map.of("id", id));
   }
 
@@ -494,13 +493,12 @@ class SharedSettingsIT {
     AlertIndex index = new AlertIndex();
     client.repeatUntilDone(index::catchUp);
     Author machine =
-        client.query(
-            node ->
-                node.roster().members().stream()
-                    .filter(member -> member.name().text().equals(name))
-                    .findFirst()
-                    .orElseThrow()
-                    .author());
+        client.query(node ->
+            node.roster().members().stream()
+                .filter(member -> member.name().text().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .author());
     return Duration.ofMillis(index.availability(machine).longestAbsenceMillis()).toDays();
   }
 

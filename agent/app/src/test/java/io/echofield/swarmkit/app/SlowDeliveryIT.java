@@ -45,11 +45,10 @@ class SlowDeliveryIT {
         assertThat(hook.takeOnlyRequest().body()).contains("pump");
         assertThat(Files.readAllLines(folder.resolve("sms.out"))).hasSize(1);
         await(LATE)
-            .untilAsserted(
-                () ->
-                    assertThat(TestAgents.ok(base, "overview", Map.of()).rows("problems"))
-                        .extracting(row -> row.get("code"))
-                        .contains("alive-refused"));
+            .untilAsserted(() ->
+                assertThat(TestAgents.ok(base, "overview", Map.of()).rows("problems"))
+                    .extracting(row -> row.get("code"))
+                    .contains("alive-refused"));
       } finally {
         answers.countDown();
       }

@@ -144,17 +144,16 @@ class TaskListIT {
       ok(agent, "task.add", Map.of("action", "notify", "labels", away, "after", cancelled));
       add("notify", Map.of("text", "check the pump"));
       await(Duration.ofSeconds(20))
-          .untilAsserted(
-              () -> {
-                for (String call : List.of("task.list", "overview")) {
-                  String counts = call.equals("overview") ? "tasks" : "counts";
-                  ApiAnswer answer = ok(agent, call, Map.of());
-                  assertThat(answer.text(counts, "open")).as(call).isEqualTo("3");
-                  assertThat(answer.text(counts, "expired")).as(call).isEqualTo("1");
-                  assertThat(answer.text(counts, "blocked")).as(call).isEqualTo("1");
-                  assertThat(answer.text(counts, "under_way")).as(call).isEqualTo("1");
-                }
-              });
+          .untilAsserted(() -> {
+            for (String call : List.of("task.list", "overview")) {
+              String counts = call.equals("overview") ? "tasks" : "counts";
+              ApiAnswer answer = ok(agent, call, Map.of());
+              assertThat(answer.text(counts, "open")).as(call).isEqualTo("3");
+              assertThat(answer.text(counts, "expired")).as(call).isEqualTo("1");
+              assertThat(answer.text(counts, "blocked")).as(call).isEqualTo("1");
+              assertThat(answer.text(counts, "under_way")).as(call).isEqualTo("1");
+            }
+          });
       assertThat(ok(agent, "task.list", Map.of()).rows("tasks").get(0))
           .containsEntry("parameters", Map.of("text", "check the pump"));
     }

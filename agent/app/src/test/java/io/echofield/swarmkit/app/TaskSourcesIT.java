@@ -66,11 +66,10 @@ class TaskSourcesIT {
         ok(base, "task.add", TASK);
       }
       await(TIMEOUT)
-          .until(
-              () -> {
-                ok(base, "task.add", TASK);
-                return show(base.api(), oldGroup).archived().isPresent();
-              });
+          .until(() -> {
+            ok(base, "task.add", TASK);
+            return show(base.api(), oldGroup).archived().isPresent();
+          });
       task = finished(base, false);
       group = finished(base, true);
       settings = base.configured();

@@ -114,10 +114,9 @@ class TimeAwayIT {
     Agent near = withPast("near", mast);
     Agent van = withPast("van", mast + "?metered=true");
     // A radio retains nothing, and repeats a lost beacon only after a minute.
-    until(
-        () ->
-            ok(gate, "link.list", Map.of()).rows("links").stream()
-                .allMatch(row -> row.get("state").equals("up")));
+    until(() ->
+        ok(gate, "link.list", Map.of()).rows("links").stream()
+            .allMatch(row -> row.get("state").equals("up")));
     Agent buoy = start("buoy", radio);
     awaitHearing(van, near);
     for (Agent far : List.of(near, van, buoy)) {
@@ -158,13 +157,11 @@ class TimeAwayIT {
     ApiAnswer unpaid = ok(base, "health.history", Map.of("node", "van", "since_s", 2 * 86_400));
     assertThat(unpaid.rows("missing"))
         .singleElement()
-        .satisfies(
-            row ->
-                assertThat(row)
-                    .containsEntry("code", "metered")
-                    .containsEntry("bytes", 75_927L)
-                    .containsEntry(
-                        "command", "echofield health history --on van --since 2d --fetch"));
+        .satisfies(row ->
+            assertThat(row)
+                .containsEntry("code", "metered")
+                .containsEntry("bytes", 75_927L)
+                .containsEntry("command", "echofield health history --on van --since 2d --fetch"));
     assertThat(sentBytes(van) - before).isLessThan(3_000);
     ApiAnswer paid =
         ok(base, "health.fetch", Map.of("node", "van", "since_s", 2 * 86_400, "wait_s", 30));
@@ -225,10 +222,8 @@ class TimeAwayIT {
         .satisfies(row -> assertThat(row).containsEntry("code", "asking"));
     assertThat(waiting).isNotDone();
     deliver(rover, genuine, base);
-    until(
-        () ->
-            codes(ok(base, "health.history", Map.of("node", "van", "wait_s", 0)))
-                .contains("not_kept"));
+    until(() ->
+        codes(ok(base, "health.history", Map.of("node", "van", "wait_s", 0))).contains("not_kept"));
 
     assertThat(base.api().call("health.history", Map.of("node", "vna")).exit())
         .isEqualTo(Exit.USAGE);
@@ -304,22 +299,18 @@ class TimeAwayIT {
   private static void awaitHearing(Agent agent, Agent other) {
     await(agent.node().settings().nodeId() + " hears " + other.node().settings().nodeId(), TIMEOUT)
         .pollDelay(Duration.ZERO)
-        .until(
-            () ->
-                agent
-                    .node()
-                    .driver()
-                    .query(
-                        node ->
-                            node.board()
-                                .view(key(other), System.currentTimeMillis())
-                                .filter(view -> view.state().isReachable())
-                                .filter(
-                                    view ->
-                                        node.hopTo(view.via().orElse(key(other)), any -> true)
-                                            .isPresent())
-                                .isPresent())
-                    .get());
+        .until(() ->
+            agent
+                .node()
+                .driver()
+                .query(node ->
+                    node.board()
+                        .view(key(other), System.currentTimeMillis())
+                        .filter(view -> view.state().isReachable())
+                        .filter(view ->
+                            node.hopTo(view.via().orElse(key(other)), any -> true).isPresent())
+                        .isPresent())
+                .get());
   }
 
   private static void until(Callable<Boolean> condition) {

@@ -146,11 +146,10 @@ class VisitReportIT {
     return viewer
         .node()
         .driver()
-        .query(
-            core ->
-                author.equals(core.self())
-                    ? core.report()
-                    : core.board().peer(author).flatMap(Peer::report))
+        .query(core ->
+            author.equals(core.self())
+                ? core.report()
+                : core.board().peer(author).flatMap(Peer::report))
         .join()
         .map(HealthReport::readings)
         .orElse(List.of());

@@ -401,13 +401,12 @@ final class CommitLoop {
     runner.start(
         job,
         event ->
-            inbox.put(
-                loop -> {
-                  // Ignore the results of health checks that were started before a reload.
-                  if (runner == jobs || job instanceof Job.RunAction) {
-                    runningJobs.onEnded(job, event);
-                  }
-                }));
+            inbox.put(loop -> {
+              // Ignore the results of health checks that were started before a reload.
+              if (runner == jobs || job instanceof Job.RunAction) {
+                runningJobs.onEnded(job, event);
+              }
+            }));
   }
 
   /** Returns the current runner of health checks and actions. */
@@ -463,13 +462,12 @@ final class CommitLoop {
     }
     if (!record.lastBreak().equals(lastBreak)) {
       lastBreak = record.lastBreak();
-      lastBreak.ifPresent(
-          seen ->
-              LOG.warn(
-                  "continuity={} epoch={} reason=\"{}\"",
-                  seen.kind().word(),
-                  Long.toHexString(record.epoch()),
-                  seen.detail()));
+      lastBreak.ifPresent(seen ->
+          LOG.warn(
+              "continuity={} epoch={} reason=\"{}\"",
+              seen.kind().word(),
+              Long.toHexString(record.epoch()),
+              seen.detail()));
     }
   }
 
@@ -519,11 +517,8 @@ final class CommitLoop {
       Reading fault = new Reading(now.orElseThrow().cause().reading(), 1_000, HealthState.CRITICAL);
       links.publish(node.session(), node.report().map(report -> report.plusReading(fault)));
     } else {
-      apply(
-          at ->
-              now.isPresent()
-                  ? new Event.StoreReadOnly(at, now.get())
-                  : new Event.StoreWritable(at));
+      apply(at ->
+          now.isPresent() ? new Event.StoreReadOnly(at, now.get()) : new Event.StoreWritable(at));
     }
   }
 }

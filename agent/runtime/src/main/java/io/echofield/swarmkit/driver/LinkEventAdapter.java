@@ -47,30 +47,27 @@ final class LinkEventAdapter implements LinkEvents {
   @Override
   public void up() {
     LinkLimits limits = link.limits();
-    inbox.putAfterFrames(
-        loop -> {
-          linksUp.put(link.name(), limits);
-          loop.apply(now -> new Event.LinkUp(now, link.name(), limits));
-        });
+    inbox.putAfterFrames(loop -> {
+      linksUp.put(link.name(), limits);
+      loop.apply(now -> new Event.LinkUp(now, link.name(), limits));
+    });
   }
 
   @Override
   public void paced() {
     LinkLimits limits = link.limits();
-    inbox.putAfterFrames(
-        loop -> {
-          linksUp.replace(link.name(), limits);
-          loop.apply(now -> new Event.LinkPaced(now, link.name(), limits));
-        });
+    inbox.putAfterFrames(loop -> {
+      linksUp.replace(link.name(), limits);
+      loop.apply(now -> new Event.LinkPaced(now, link.name(), limits));
+    });
   }
 
   @Override
   public void down(String reason) {
-    inbox.putAfterFrames(
-        loop -> {
-          linksUp.remove(link.name());
-          loop.apply(now -> new Event.LinkDown(now, link.name(), reason, true));
-        });
+    inbox.putAfterFrames(loop -> {
+      linksUp.remove(link.name());
+      loop.apply(now -> new Event.LinkDown(now, link.name(), reason, true));
+    });
   }
 
   @Override

@@ -144,9 +144,8 @@ public final class NodeDriver {
   public void start() throws StoreException {
     loop.open();
     loop.commitSession();
-    inbox.put(
-        l ->
-            l.runAfterCommit(() -> links.all().forEach(link -> links.start(link, loop.session()))));
+    inbox.put(l ->
+        l.runAfterCommit(() -> links.all().forEach(link -> links.start(link, loop.session()))));
     startThread();
   }
 
@@ -217,14 +216,12 @@ public final class NodeDriver {
     // Stop the link on another thread, because sending the shutdown notice may block.
     CompletableFuture<Void> unused =
         CompletableFuture.runAsync(() -> removed.ifPresent(one -> NodeLinks.stop(one, false)))
-            .thenRun(
-                () ->
-                    inbox.putAfterFrames(
-                        l -> {
-                          links.forget(link);
-                          l.apply(now -> new Event.LinkRemoved(now, link));
-                          gone.complete(null);
-                        }));
+            .thenRun(() ->
+                inbox.putAfterFrames(l -> {
+                  links.forget(link);
+                  l.apply(now -> new Event.LinkRemoved(now, link));
+                  gone.complete(null);
+                }));
   }
 
   /**

@@ -99,11 +99,10 @@ final class NodeLinks {
 
   /** Applies a LinkUp event for each link that is up, after a LinkDown with this reason if any. */
   void introduce(CommitLoop loop, Optional<String> reason) {
-    limitsByUpLink.forEach(
-        (link, limits) -> {
-          reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why, false)));
-          loop.apply(now -> new Event.LinkUp(now, link, limits));
-        });
+    limitsByUpLink.forEach((link, limits) -> {
+      reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why, false)));
+      loop.apply(now -> new Event.LinkUp(now, link, limits));
+    });
   }
 
   /** Sends a payload that does not come from the core over one link, if it exists. */

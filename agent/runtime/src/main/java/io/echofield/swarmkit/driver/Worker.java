@@ -247,11 +247,10 @@ public final class Worker implements Executor, AutoCloseable {
       Map<K, V> running, Function<V, Worker> workerOf, Predicate<K> isOutdated) {
     running
         .entrySet()
-        .removeIf(
-            entry -> {
-              Worker worker = workerOf.apply(entry.getValue());
-              return (isOutdated.test(entry.getKey()) || worker.isClosed()) && worker.stop();
-            });
+        .removeIf(entry -> {
+          Worker worker = workerOf.apply(entry.getValue());
+          return (isOutdated.test(entry.getKey()) || worker.isClosed()) && worker.stop();
+        });
     return running.values().stream().map(workerOf).noneMatch(Worker::isClosed);
   }
 

@@ -61,17 +61,15 @@ public record CommandLine(List<String> words) {
   private static String unquote(String word) {
     return QUOTED
         .matcher(word)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(found.group(1) == null ? found.group(2) : found.group(1)));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(found.group(1) == null ? found.group(2) : found.group(1)));
   }
 
   /** Returns the names of the placeholders, sorted. */
   public Set<String> placeholders() {
     Set<String> placeholders = new TreeSet<>();
-    words.forEach(
-        word ->
-            PLACEHOLDER.matcher(word).results().forEach(found -> placeholders.add(found.group(1))));
+    words.forEach(word ->
+        PLACEHOLDER.matcher(word).results().forEach(found -> placeholders.add(found.group(1))));
     return placeholders;
   }
 
@@ -95,10 +93,8 @@ public record CommandLine(List<String> words) {
       filled.add(
           PLACEHOLDER
               .matcher(word)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          values.getOrDefault(found.group(1), found.group()))));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group()))));
     }
     return filled;
   }

@@ -25,10 +25,9 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
     }
     defaultValue
         .flatMap(kind::fault)
-        .ifPresent(
-            fault -> {
-              throw new IllegalArgumentException("default of " + name + " " + fault);
-            });
+        .ifPresent(fault -> {
+          throw new IllegalArgumentException("default of " + name + " " + fault);
+        });
   }
 
   /** Declares a parameter without help. */

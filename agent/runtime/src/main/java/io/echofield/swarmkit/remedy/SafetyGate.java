@@ -189,10 +189,9 @@ public final class SafetyGate implements ExecutionGate {
             validParameters -> checkPermission(self, action.risk(), self, roster, now),
             Optional::of)
         .<Verdict>map(Refuse::new)
-        .or(
-            () ->
-                checkPausesAndMode(
-                    action.risk(), isUnconfirmedDryRun(action, checked), roster.isPaused(), now))
+        .or(() ->
+            checkPausesAndMode(
+                action.risk(), isUnconfirmedDryRun(action, checked), roster.isPaused(), now))
         .or(() -> checkMachine(action, order.isPresent(), parallel, now))
         .orElseGet(() -> runVerdict(checked, action, order.isPresent(), now.mode()));
   }
@@ -310,24 +309,21 @@ public final class SafetyGate implements ExecutionGate {
       return new Refuse(forbidden.get());
     }
     return checkExpiry(task, !own && risk.needsOperator(), wallMillis)
-        .or(
-            () ->
-                checkPausesAndMode(
-                    risk,
-                    asked.approved() || isUnconfirmedDryRun(action.get(), checked),
-                    roster.isPaused(),
-                    situation))
-        .or(
-            () ->
-                checkMachine(action.get(), order.isPresent(), false, situation)
-                    .map(wait -> eventualRefusal(asked, action.get(), situation).orElse(wait)))
+        .or(() ->
+            checkPausesAndMode(
+                risk,
+                asked.approved() || isUnconfirmedDryRun(action.get(), checked),
+                roster.isPaused(),
+                situation))
+        .or(() ->
+            checkMachine(action.get(), order.isPresent(), false, situation)
+                .map(wait -> eventualRefusal(asked, action.get(), situation).orElse(wait)))
         // Check the input last, because a node fetches the input only while nothing else holds the
         // command back.
-        .or(
-            () ->
-                order.isPresent() && RemoteCommands.isRemoteCommand(task)
-                    ? inputs.checkInput(task)
-                    : Optional.empty())
+        .or(() ->
+            order.isPresent() && RemoteCommands.isRemoteCommand(task)
+                ? inputs.checkInput(task)
+                : Optional.empty())
         .orElseGet(() -> runVerdict(checked, action.get(), order.isPresent(), situation.mode()));
   }
 
@@ -352,11 +348,10 @@ public final class SafetyGate implements ExecutionGate {
     }
     boolean pausesApply = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
     return checkExpiry(task, false, wallMillis)
-        .or(
-            () ->
-                pausesApply
-                    ? checkPausesAndMode(RiskClass.R2, asked.approved(), roster.isPaused(), now)
-                    : Optional.empty())
+        .or(() ->
+            pausesApply
+                ? checkPausesAndMode(RiskClass.R2, asked.approved(), roster.isPaused(), now)
+                : Optional.empty())
         .orElseGet(() -> new Run(asked.parameters(), false));
   }
 
@@ -433,10 +428,9 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
     return FromMembers.minimumFor(risk)
-        .map(
-            least ->
-                FailureText.bySetting(
-                    setting.word(), risk.description(), member.name().text(), least.word()));
+        .map(least ->
+            FailureText.bySetting(
+                setting.word(), risk.description(), member.name().text(), least.word()));
   }
 
   private static Optional<Verdict> checkExpiry(

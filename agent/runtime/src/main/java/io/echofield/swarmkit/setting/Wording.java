@@ -36,12 +36,11 @@ public final class Wording {
     String line =
         ADDRESS
             .matcher(Texts.withoutControls(text))
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        found.group(3) == null
-                            ? found.group(1) + found.group(2) + "/..."
-                            : found.group(3) + "..."));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    found.group(3) == null
+                        ? found.group(1) + found.group(2) + "/..."
+                        : found.group(3) + "..."));
     boolean truncated = line.length() > QUOTED_CHARACTERS_MAX;
     return "`" + (truncated ? line.substring(0, QUOTED_CHARACTERS_MAX) + "..." : line) + "`";
   }
@@ -72,11 +71,8 @@ public final class Wording {
     String normalised = normalise(word);
     return nearest(word, known)
         .filter(other -> 2 * distance(word, other) < normalised.length())
-        .or(
-            () ->
-                known.stream()
-                    .filter(other -> normalise(other).startsWith(normalised))
-                    .findFirst());
+        .or(() ->
+            known.stream().filter(other -> normalise(other).startsWith(normalised)).findFirst());
   }
 
   /** Whether one word is the other with a negating prefix, such as {@code insecure}. */

@@ -109,9 +109,8 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
             // One attempt is encoded as the default 0, which saves two bytes in every create entry.
             .setMaxAttempts(spec.attemptsMax() == 1 ? 0 : spec.attemptsMax());
     spec.parameters()
-        .forEach(
-            (name, value) ->
-                proto.addParameters(Parameter.newBuilder().setName(name).setValue(value)));
+        .forEach((name, value) ->
+            proto.addParameters(Parameter.newBuilder().setName(name).setValue(value)));
     return proto;
   }
 

@@ -164,14 +164,13 @@ public final class BundleWriter {
   private static byte[] payload(List<Entry> batch) {
     byte[] entries = EntryLists.entries(batch);
     byte[] deflated = RawDeflate.deflate(entries, RawDeflate.COMPACT_LEVEL);
-    return EntryLists.write(
-        record -> {
-          if (deflated.length < entries.length) {
-            record.writeByteArray(BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER, deflated);
-          } else {
-            record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, entries);
-          }
-        });
+    return EntryLists.write(record -> {
+      if (deflated.length < entries.length) {
+        record.writeByteArray(BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER, deflated);
+      } else {
+        record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, entries);
+      }
+    });
   }
 
   /** Writes a record that only members may read. */

@@ -38,12 +38,11 @@ final class EntryLists {
   /** Returns the bytes of an ENTRIES message. */
   static byte[] entries(List<Entry> entries) {
     FrameBounds.require(entries.size(), FrameBounds.ENTRIES_MAX, "entries");
-    return write(
-        out -> {
-          for (Entry entry : entries) {
-            out.writeByteArray(ENTRIES_FIELD, entry.canonical().toArray());
-          }
-        });
+    return write(out -> {
+      for (Entry entry : entries) {
+        out.writeByteArray(ENTRIES_FIELD, entry.canonical().toArray());
+      }
+    });
   }
 
   /** Returns the bytes of an ENTRIES message, compressed if that is shorter. */
@@ -59,21 +58,19 @@ final class EntryLists {
    */
   static byte[] delta(List<Entry> entries) {
     byte[] plain = withoutHeaders(entries);
-    return write(
-        out -> {
-          writeLogPosition(out, entries.get(0));
-          out.writeRawBytes(plain);
-        });
+    return write(out -> {
+      writeLogPosition(out, entries.get(0));
+      out.writeRawBytes(plain);
+    });
   }
 
   /** Returns the bytes of a DELTA message, compressed if that is shorter. */
   static byte[] compressedDelta(List<Entry> entries) {
     byte[] plain = withoutHeaders(entries);
-    return write(
-        out -> {
-          writeLogPosition(out, entries.get(0));
-          writeCompressedIfShorter(out, plain, DELTA_DEFLATED_FIELD);
-        });
+    return write(out -> {
+      writeLogPosition(out, entries.get(0));
+      writeCompressedIfShorter(out, plain, DELTA_DEFLATED_FIELD);
+    });
   }
 
   private static void writeLogPosition(CodedOutputStream out, Entry first) throws IOException {
@@ -88,17 +85,15 @@ final class EntryLists {
       throw new IllegalArgumentException("a delta must have at least one entry");
     }
     Entry first = entries.get(0);
-    return write(
-        out -> {
-          for (int i = 0; i < entries.size(); i++) {
-            Entry entry = entries.get(i);
-            if (!entry.log().equals(first.log()) || entry.seq() != first.seq() + i) {
-              throw new IllegalArgumentException(
-                  "a delta must have consecutive entries of one log");
-            }
-            out.writeByteArray(DELTA_ENTRIES_FIELD, EntryHeader.withoutHeader(entry).toArray());
-          }
-        });
+    return write(out -> {
+      for (int i = 0; i < entries.size(); i++) {
+        Entry entry = entries.get(i);
+        if (!entry.log().equals(first.log()) || entry.seq() != first.seq() + i) {
+          throw new IllegalArgumentException("a delta must have consecutive entries of one log");
+        }
+        out.writeByteArray(DELTA_ENTRIES_FIELD, EntryHeader.withoutHeader(entry).toArray());
+      }
+    });
   }
 
   private static void writeCompressedIfShorter(

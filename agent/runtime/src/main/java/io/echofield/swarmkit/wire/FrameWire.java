@@ -324,14 +324,13 @@ public final class FrameWire implements FrameCodec {
 
   private Bytes encodeUnsigned(FrameBodies.Body... fields) {
     byte[] bytes =
-        EntryLists.write(
-            out -> {
-              out.writeUInt32(FrameEnvelope.VERSION_FIELD, FrameEnvelope.VERSION);
-              out.writeByteArray(FrameEnvelope.SENDER_FIELD, self.bytes().toArray());
-              for (FrameBodies.Body field : fields) {
-                out.writeByteArray(field.kind(), field.bytes().toArray());
-              }
-            });
+        EntryLists.write(out -> {
+          out.writeUInt32(FrameEnvelope.VERSION_FIELD, FrameEnvelope.VERSION);
+          out.writeByteArray(FrameEnvelope.SENDER_FIELD, self.bytes().toArray());
+          for (FrameBodies.Body field : fields) {
+            out.writeByteArray(field.kind(), field.bytes().toArray());
+          }
+        });
     return Bytes.copyOf(bytes);
   }
 

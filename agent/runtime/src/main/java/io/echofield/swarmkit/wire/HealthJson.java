@@ -211,17 +211,15 @@ public final class HealthJson {
   public static Optional<GatewayReport> via(Bytes json) {
     return read(json)
         .filter(fields -> NodeId.isLegal(fields.via()))
-        .flatMap(
-            fields ->
-                wallMillis(fields.ts())
-                    .map(
-                        millis ->
-                            new GatewayReport(
-                                new NodeId(fields.node()),
-                                new NodeId(fields.via()),
-                                millis,
-                                fields.state().equals(HealthState.OFFLINE.word()),
-                                fields.session())));
+        .flatMap(fields ->
+            wallMillis(fields.ts())
+                .map(millis ->
+                    new GatewayReport(
+                        new NodeId(fields.node()),
+                        new NodeId(fields.via()),
+                        millis,
+                        fields.state().equals(HealthState.OFFLINE.word()),
+                        fields.session())));
   }
 
   /** Parses a health document about the given node, from any publisher; empty for anything else. */

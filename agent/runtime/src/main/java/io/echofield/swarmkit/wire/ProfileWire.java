@@ -78,10 +78,9 @@ public final class ProfileWire {
   private static NodeProfile.Action withoutHelp(NodeProfile.Action action) {
     List<NodeProfile.Parameter> parameters =
         action.parameters().stream()
-            .map(
-                p ->
-                    new NodeProfile.Parameter(
-                        p.name(), p.kind(), p.min(), p.max(), p.choices(), p.defaultValue(), ""))
+            .map(p ->
+                new NodeProfile.Parameter(
+                    p.name(), p.kind(), p.min(), p.max(), p.choices(), p.defaultValue(), ""))
             .toList();
     return new NodeProfile.Action(
         action.name(), "", parameters, action.operatorsOnly(), action.order());
@@ -95,17 +94,15 @@ public final class ProfileWire {
             .setPartial(profile.partial());
     profile
         .labels()
-        .forEach(
-            (name, value) ->
-                proto.addLabels(Card.Label.newBuilder().setName(name).setValue(value)));
+        .forEach((name, value) ->
+            proto.addLabels(Card.Label.newBuilder().setName(name).setValue(value)));
     profile
         .consent()
-        .ifPresent(
-            consent ->
-                proto.setConsent(
-                    Card.Consent.newBuilder()
-                        .addAllAccepts(consent.accepts())
-                        .addAllNeeds(consent.needs())));
+        .ifPresent(consent ->
+            proto.setConsent(
+                Card.Consent.newBuilder()
+                    .addAllAccepts(consent.accepts())
+                    .addAllNeeds(consent.needs())));
     NodeProfile.Machine machine = profile.machine();
     if (!machine.equals(NodeProfile.Machine.UNKNOWN)) {
       proto.setMachine(

@@ -60,22 +60,21 @@ public final class WireText {
   private static void print(com.google.protobuf.Message message, String indent, StringBuilder out) {
     message
         .getAllFields()
-        .forEach(
-            (field, values) -> {
-              for (Object value : values instanceof List<?> list ? list : List.of(values)) {
-                out.append(indent).append(field.getName());
-                if (value instanceof com.google.protobuf.Message part) {
-                  print(part, indent + "  ", out.append(" {\n"));
-                  out.append(indent).append("}\n");
-                } else if (value instanceof ByteString bytes) {
-                  out.append(": ").append(Limits.bytes(bytes).hex()).append('\n');
-                } else {
-                  out.append(
-                      TextFormat.printer()
-                          .printFieldToString(field, field.isRepeated() ? List.of(value) : value)
-                          .substring(field.getName().length()));
-                }
-              }
-            });
+        .forEach((field, values) -> {
+          for (Object value : values instanceof List<?> list ? list : List.of(values)) {
+            out.append(indent).append(field.getName());
+            if (value instanceof com.google.protobuf.Message part) {
+              print(part, indent + "  ", out.append(" {\n"));
+              out.append(indent).append("}\n");
+            } else if (value instanceof ByteString bytes) {
+              out.append(": ").append(Limits.bytes(bytes).hex()).append('\n');
+            } else {
+              out.append(
+                  TextFormat.printer()
+                      .printFieldToString(field, field.isRepeated() ? List.of(value) : value)
+                      .substring(field.getName().length()));
+            }
+          }
+        });
   }
 }

@@ -28,11 +28,10 @@ class LinkThreadTest {
 
   @Test
   void onlyAStopEndsAPause() throws InterruptedException {
-    thread.start(
-        () -> {
-          thread.pause(LONG_MILLIS);
-          woken.add(thread.isStopping());
-        });
+    thread.start(() -> {
+      thread.pause(LONG_MILLIS);
+      woken.add(thread.isStopping());
+    });
     thread.wake();
     thread.requestStop(0);
     assertThat(woken.take()).isTrue();

@@ -151,10 +151,9 @@ class Ed25519Test {
       List<Future<Boolean>> results = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
         results.add(
-            pool.submit(
-                () ->
-                    signer.sign(message).equals(expected)
-                        && verifier.verify(signer.publicKey(), message, expected)));
+            pool.submit(() ->
+                signer.sign(message).equals(expected)
+                    && verifier.verify(signer.publicKey(), message, expected)));
       }
       for (Future<Boolean> result : results) {
         assertThat(result.get()).isTrue();

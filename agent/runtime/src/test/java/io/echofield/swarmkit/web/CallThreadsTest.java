@@ -53,18 +53,16 @@ class CallThreadsTest {
     CountDownLatch release = new CountDownLatch(1);
     AtomicBoolean interrupted = new AtomicBoolean();
     CountDownLatch working = new CountDownLatch(1);
-    threads.execute(
-        () ->
-            CallThreads.runUninterrupted(
-                () -> {
-                  working.countDown();
-                  try {
-                    release.await();
-                  } catch (InterruptedException e) {
-                    interrupted.set(true);
-                  }
-                  return true;
-                }));
+    threads.execute(() ->
+        CallThreads.runUninterrupted(() -> {
+          working.countDown();
+          try {
+            release.await();
+          } catch (InterruptedException e) {
+            interrupted.set(true);
+          }
+          return true;
+        }));
     working.await();
     for (int i = 0; i < 3 * CALLS; i++) {
       CountDownLatch ended = new CountDownLatch(1);

@@ -42,18 +42,17 @@ final class EncryptedFramesTest {
   @Shows({"F-20", "F-21"})
   void eachKindOfMessageGrowsBySevenBytesAndIsReadAgain() {
     GoldenVectors.messages()
-        .forEach(
-            (name, message) -> {
-              for (Optional<Signer> signer :
-                  List.of(Optional.<Signer>empty(), Optional.<Signer>of(GoldenVectors.ROVER))) {
-                Bytes plain = GoldenVectors.FRAMES.encode(message, signer);
-                Bytes encrypted = codec(KEYS).encode(message, signer);
-                assertThat(encrypted.size()).as(name).isEqualTo(plain.size() + 7);
-                assertThat(codec(KEYS).decode(encrypted))
-                    .as(name)
-                    .isEqualTo(GoldenVectors.FRAMES.decode(plain));
-              }
-            });
+        .forEach((name, message) -> {
+          for (Optional<Signer> signer :
+              List.of(Optional.<Signer>empty(), Optional.<Signer>of(GoldenVectors.ROVER))) {
+            Bytes plain = GoldenVectors.FRAMES.encode(message, signer);
+            Bytes encrypted = codec(KEYS).encode(message, signer);
+            assertThat(encrypted.size()).as(name).isEqualTo(plain.size() + 7);
+            assertThat(codec(KEYS).decode(encrypted))
+                .as(name)
+                .isEqualTo(GoldenVectors.FRAMES.decode(plain));
+          }
+        });
     assertThat(codec(KEYS).overheadBytes()).isEqualTo(GoldenVectors.FRAMES.overheadBytes() + 7);
   }
 

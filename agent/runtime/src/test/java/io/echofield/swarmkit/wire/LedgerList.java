@@ -138,19 +138,18 @@ final class LedgerList {
 
   private void tasks() {
     TaskFold fold = new TaskFold(GoldenVectors.HASH);
-    held.forEach(
-        (name, entry) -> {
-          if (entry.body() instanceof Body.Create) {
-            TaskId task = TaskId.of(entry.id());
-            put("task." + name, task.bytes());
-            for (TestKeys key : GoldenVectors.KEYS) {
-              long rank = GoldenVectors.HASH.rank(task.bytes(), key.author());
-              put("rank." + name + "." + name(key.author()), Texts.format("%016x", rank));
-            }
-            TaskView view = GoldenLedger.ledger().task(task.key()).orElseThrow();
-            put("view." + name, fold.canonical(view));
-          }
-        });
+    held.forEach((name, entry) -> {
+      if (entry.body() instanceof Body.Create) {
+        TaskId task = TaskId.of(entry.id());
+        put("task." + name, task.bytes());
+        for (TestKeys key : GoldenVectors.KEYS) {
+          long rank = GoldenVectors.HASH.rank(task.bytes(), key.author());
+          put("rank." + name + "." + name(key.author()), Texts.format("%016x", rank));
+        }
+        TaskView view = GoldenLedger.ledger().task(task.key()).orElseThrow();
+        put("view." + name, fold.canonical(view));
+      }
+    });
   }
 
   /** Buckets that have a task, made from the views; the real ledger hash must follow from them. */

@@ -140,10 +140,9 @@ class ProfileWireTest {
                             .setKindValue(99)))
             .build();
     assertThat(ProfileWire.fromProto(later))
-        .hasValueSatisfying(
-            profile ->
-                assertThat(profile.actions().get(0).parameters().get(0).kind())
-                    .isEqualTo(NodeProfile.Kind.OTHER));
+        .hasValueSatisfying(profile ->
+            assertThat(profile.actions().get(0).parameters().get(0).kind())
+                .isEqualTo(NodeProfile.Kind.OTHER));
   }
 
   private static NodeProfile profile(String page, List<NodeProfile.Action> actions) {

@@ -703,10 +703,9 @@ class NodeDriverTest {
       for (int i = 0; i < ends.size(); i++) {
         Job.RunAction job = started.get(i);
         ends.get(i)
-            .accept(
-                now ->
-                    new Event.ActionFinished(
-                        now, job.task().key(), job.gen(), job.term(), true, "did it", false));
+            .accept(now ->
+                new Event.ActionFinished(
+                    now, job.task().key(), job.gen(), job.term(), true, "did it", false));
       }
     }
 

@@ -89,12 +89,11 @@ public final class RandomWrites {
     writes.add(new Write.Append(new StoredEntry(entry, arrivals, random.nextBoolean())));
     entry
         .key()
-        .ifPresent(
-            key -> {
-              List<EntryId> known = entries.computeIfAbsent(key, k -> new ArrayList<>());
-              known.add(entry.id());
-              writes.add(new Write.Live(key, live(known)));
-            });
+        .ifPresent(key -> {
+          List<EntryId> known = entries.computeIfAbsent(key, k -> new ArrayList<>());
+          known.add(entry.id());
+          writes.add(new Write.Live(key, live(known)));
+        });
     writes.add(new Write.Log(logs.get(log)));
     writes.add(new Write.Digest(new LiveDigest(arrivals, sum())));
   }

@@ -75,12 +75,11 @@ public final class StoreComparison {
     for (var history : histories.entrySet()) {
       difference =
           difference
-              .or(
-                  () ->
-                      compareEntries(
-                          "history of " + history.getKey(),
-                          reader.history(history.getKey(), 0, Integer.MAX_VALUE),
-                          history.getValue()))
+              .or(() ->
+                  compareEntries(
+                      "history of " + history.getKey(),
+                      reader.history(history.getKey(), 0, Integer.MAX_VALUE),
+                      history.getValue()))
               .or(() -> compareLive(reader, model.ledger(), history.getKey()));
     }
     return difference;

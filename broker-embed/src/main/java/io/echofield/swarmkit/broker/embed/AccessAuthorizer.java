@@ -29,10 +29,9 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
     String topic = publish.getTopic();
     boolean allowed =
         AccessAuthenticator.accountOf(input.getConnectionInformation())
-            .map(
-                account ->
-                    policy.mayPublish(account, topic)
-                        || policy.mayRelayHealth(account, topic, payload(publish)))
+            .map(account ->
+                policy.mayPublish(account, topic)
+                    || policy.mayRelayHealth(account, topic, payload(publish)))
             .orElse(false);
     if (allowed) {
       output.authorizeSuccessfully();

@@ -144,30 +144,28 @@ final class AccessExtension implements ExtensionMain {
 
     ClientIdMarker clientIds = new ClientIdMarker(policy, probe);
     Services.interceptorRegistry()
-        .setConnectInboundInterceptorProvider(
-            provider ->
-                (connect, changed) -> {
-                  clientIds.onConnect(connect, changed);
-                  filter.filterWill(changed.getConnectPacket());
-                });
+        .setConnectInboundInterceptorProvider(provider ->
+            (connect, changed) -> {
+              clientIds.onConnect(connect, changed);
+              filter.filterWill(changed.getConnectPacket());
+            });
     Services.securityRegistry().setAuthorizerProvider(provider -> authorizer);
     Services.securityRegistry().setAuthenticatorProvider(provider -> authenticator);
     Services.initializerRegistry()
-        .setClientInitializer(
-            (client, context) -> {
-              String clientId = client.getClientInformation().getClientId();
-              if (ClientIds.isTool(clientId)) {
-                initialiseTool(clientId, client.getConnectionInformation(), context, filter);
-              } else {
-                context.addPublishInboundInterceptor(relay);
-              }
-              if (acknowledgements.isInMemory()) {
-                // HiveMQ limits only the queues of QoS 0 in bytes, and this store is discarded
-                // anyway.
-                context.addPublishInboundInterceptor(
-                    (message, changed) -> changed.getPublishPacket().setQos(Qos.AT_MOST_ONCE));
-              }
-            });
+        .setClientInitializer((client, context) -> {
+          String clientId = client.getClientInformation().getClientId();
+          if (ClientIds.isTool(clientId)) {
+            initialiseTool(clientId, client.getConnectionInformation(), context, filter);
+          } else {
+            context.addPublishInboundInterceptor(relay);
+          }
+          if (acknowledgements.isInMemory()) {
+            // HiveMQ limits only the queues of QoS 0 in bytes, and this store is discarded
+            // anyway.
+            context.addPublishInboundInterceptor(
+                (message, changed) -> changed.getPublishPacket().setQos(Qos.AT_MOST_ONCE));
+          }
+        });
     clients = Services.clientService();
     long startNanos = System.nanoTime();
     eviction =
@@ -201,17 +199,16 @@ final class AccessExtension implements ExtensionMain {
     Channel channel = connection.getChannel();
     HeldPayloads payloads = new HeldPayloads();
     PublishBackpressure backpressure = new PublishBackpressure(channel, payloads);
-    context.addPublishInboundInterceptor(
-        (input, output) -> {
-          PublishPacket packet = input.getPublishPacket();
-          Optional<Held> held = packet.getPayload().flatMap(payloads::redeem);
-          held.flatMap(Held::content).ifPresent(output.getPublishPacket()::setPayload);
-          if (packet.getQos() == Qos.AT_MOST_ONCE) {
-            backpressure.onIntercepted(
-                held.map(Held::bytes).orElse(AccessAuthorizer.payloadBytes(packet)));
-          }
-          filter.filter(input, output, held.isPresent() && held.get().content().isEmpty());
-        });
+    context.addPublishInboundInterceptor((input, output) -> {
+      PublishPacket packet = input.getPublishPacket();
+      Optional<Held> held = packet.getPayload().flatMap(payloads::redeem);
+      held.flatMap(Held::content).ifPresent(output.getPublishPacket()::setPayload);
+      if (packet.getQos() == Qos.AT_MOST_ONCE) {
+        backpressure.onIntercepted(
+            held.map(Held::bytes).orElse(AccessAuthorizer.payloadBytes(packet)));
+      }
+      filter.filter(input, output, held.isPresent() && held.get().content().isEmpty());
+    });
     AccessAuthenticator.accountOf(login)
         .ifPresent(tool -> devices.onLogin(tool, clientId, channel, backpressure));
     if (ClientIds.isAgent(clientId)) {
@@ -220,37 +217,34 @@ final class AccessExtension implements ExtensionMain {
     // This runs before HiveMQ sends the CONNACK.
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              if (!channel.isActive()) {
-                return;
-              }
-              backpressure.install();
-              new ToolPackets(payloads, login.getMqttVersion() == MqttVersion.V_5)
-                  .install(channel.pipeline());
-              // The node's other own account shows the full disk in Home Assistant, so it must not
-              // stall.
-              if (ClientIds.isAgent(clientId) || !ClientIds.ownerOf(clientId).startsWith("-")) {
-                acknowledgements.install(channel);
-              }
-            });
+        .execute(() -> {
+          if (!channel.isActive()) {
+            return;
+          }
+          backpressure.install();
+          new ToolPackets(payloads, login.getMqttVersion() == MqttVersion.V_5)
+              .install(channel.pipeline());
+          // The node's other own account shows the full disk in Home Assistant, so it must not
+          // stall.
+          if (ClientIds.isAgent(clientId) || !ClientIds.ownerOf(clientId).startsWith("-")) {
+            acknowledgements.install(channel);
+          }
+        });
   }
 
   private void initialiseAgent(String clientId, ClientContext context) {
     backlogs.onLogin(clientId);
     deliveries.onLogin(clientId);
     expected.onLogin(clientId);
-    context.addSubackOutboundInterceptor(
-        (input, output) ->
-            expected.onSubscribed(clientId, this::isConnected, LinkThread.monoMillis()));
-    context.addPublishOutboundInterceptor(
-        (input, output) -> {
-          PublishPacket packet = input.getPublishPacket();
-          backlogs.onSent(clientId, AccessAuthorizer.payloadBytes(packet), LinkThread.monoMillis());
-          if (packet.getQos() == Qos.AT_MOST_ONCE && !policy.isSwarmTopic(packet.getTopic())) {
-            deliveries.onSent(clientId);
-          }
-        });
+    context.addSubackOutboundInterceptor((input, output) ->
+        expected.onSubscribed(clientId, this::isConnected, LinkThread.monoMillis()));
+    context.addPublishOutboundInterceptor((input, output) -> {
+      PublishPacket packet = input.getPublishPacket();
+      backlogs.onSent(clientId, AccessAuthorizer.payloadBytes(packet), LinkThread.monoMillis());
+      if (packet.getQos() == Qos.AT_MOST_ONCE && !policy.isSwarmTopic(packet.getTopic())) {
+        deliveries.onSent(clientId);
+      }
+    });
   }
 
   @Override

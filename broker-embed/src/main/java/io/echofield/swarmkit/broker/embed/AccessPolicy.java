@@ -205,12 +205,10 @@ final class AccessPolicy {
     AccessTable currentTable = table;
     return currentTable
         .authenticateTool(userName, password)
-        .or(
-            () ->
-                NodeId.isLegal(userName)
-                    ? currentTable.authenticateNode(
-                        new NodeId(userName), password, applicant.origin())
-                    : Optional.empty());
+        .or(() ->
+            NodeId.isLegal(userName)
+                ? currentTable.authenticateNode(new NodeId(userName), password, applicant.origin())
+                : Optional.empty());
   }
 
   /**

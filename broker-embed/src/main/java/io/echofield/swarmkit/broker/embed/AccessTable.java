@@ -107,11 +107,10 @@ final class AccessTable {
         ? Optional.empty()
         : invitationsByIsOpen.get(open).stream()
             .filter(one -> appliesTo(one, node))
-            .filter(
-                one ->
-                    one.accountKey().isEmpty()
-                        ? origin == Origin.TLS && !wasRemoved(node)
-                        : isDerivedPassword(one.accountKey(), node, password))
+            .filter(one ->
+                one.accountKey().isEmpty()
+                    ? origin == Origin.TLS && !wasRemoved(node)
+                    : isDerivedPassword(one.accountKey(), node, password))
             .findFirst();
   }
 

@@ -50,24 +50,23 @@ final class ChildProtocol {
   private ChildProtocol() {}
 
   static byte[] encode(BrokerSettings settings) {
-    return toBytes(
-        out -> {
-          out.writeUTF(settings.bind());
-          out.writeShort(settings.port());
-          out.writeUTF(settings.folder().toString());
-          out.writeUTF(settings.topicRoot());
-          out.writeUTF(settings.anonymous().name());
-          out.writeBoolean(settings.insecure());
-          out.writeBoolean(settings.tls().isPresent());
-          if (settings.tls().isPresent()) {
-            TlsListener tls = settings.tls().get();
-            out.writeUTF(tls.bind());
-            out.writeShort(tls.port());
-            out.writeUTF(tls.keyStore().toString());
-            out.writeUTF(tls.password());
-          }
-          AccessCodec.write(out, settings.access());
-        });
+    return toBytes(out -> {
+      out.writeUTF(settings.bind());
+      out.writeShort(settings.port());
+      out.writeUTF(settings.folder().toString());
+      out.writeUTF(settings.topicRoot());
+      out.writeUTF(settings.anonymous().name());
+      out.writeBoolean(settings.insecure());
+      out.writeBoolean(settings.tls().isPresent());
+      if (settings.tls().isPresent()) {
+        TlsListener tls = settings.tls().get();
+        out.writeUTF(tls.bind());
+        out.writeShort(tls.port());
+        out.writeUTF(tls.keyStore().toString());
+        out.writeUTF(tls.password());
+      }
+      AccessCodec.write(out, settings.access());
+    });
   }
 
   /**
@@ -95,19 +94,17 @@ final class ChildProtocol {
 
   /** Encodes the command that replaces the account table. */
   static byte[] encodeAdmit(BrokerAccess access) {
-    return toBytes(
-        out -> {
-          out.writeByte(ADMIT);
-          AccessCodec.write(out, access);
-        });
+    return toBytes(out -> {
+      out.writeByte(ADMIT);
+      AccessCodec.write(out, access);
+    });
   }
 
   static byte[] encodeLeave(String clientId) {
-    return toBytes(
-        out -> {
-          out.writeByte(LEAVE);
-          out.writeUTF(clientId);
-        });
+    return toBytes(out -> {
+      out.writeByte(LEAVE);
+      out.writeUTF(clientId);
+    });
   }
 
   /** Reads the client ID that follows {@link #LEAVE}. */

@@ -218,10 +218,9 @@ final class ChildSupervisor {
         first.anonymous(),
         first
             .tls()
-            .map(
-                tls ->
-                    new TlsListener(
-                        tls.bind(), tlsPort.orElse(tls.port()), tls.keyStore(), tls.password())),
+            .map(tls ->
+                new TlsListener(
+                    tls.bind(), tlsPort.orElse(tls.port()), tls.keyStore(), tls.password())),
         first.insecure(),
         access);
   }

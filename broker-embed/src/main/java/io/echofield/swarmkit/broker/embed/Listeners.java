@@ -49,10 +49,8 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
   void requireFree() throws BrokerException {
     List<InetSocketAddress> addresses = new ArrayList<>();
     addresses.add(new InetSocketAddress(plain.address(), port));
-    tls.ifPresent(
-        secure ->
-            addresses.add(
-                new InetSocketAddress(secure.bind().address(), secure.listener().port())));
+    tls.ifPresent(secure ->
+        addresses.add(new InetSocketAddress(secure.bind().address(), secure.listener().port())));
     Ports.requireFree(addresses);
   }
 
@@ -65,11 +63,9 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
   BrokerEndpoints requireLive(List<LiveListener> live, ListenerProbe probe) throws BrokerException {
     List<LiveListener> requested = new ArrayList<>();
     requested.add(new LiveListener(LiveListener.PLAIN, plain.text(), port));
-    tls.ifPresent(
-        secure ->
-            requested.add(
-                new LiveListener(
-                    LiveListener.TLS, secure.bind().text(), secure.listener().port())));
+    tls.ifPresent(secure ->
+        requested.add(
+            new LiveListener(LiveListener.TLS, secure.bind().text(), secure.listener().port())));
     List<Integer> ports = LiveListener.requireOnly(live, requested);
     probe.requireOwnListener(new InetSocketAddress(plain.connectAddress(), ports.get(0)));
     Optional<Integer> tlsPort = Optional.empty();

@@ -30,11 +30,10 @@ record LiveListener(String kind, String bind, int port) {
       rest.stream()
           .filter(wanted::matches)
           .findFirst()
-          .ifPresent(
-              found -> {
-                rest.remove(found);
-                ports.add(found.port());
-              });
+          .ifPresent(found -> {
+            rest.remove(found);
+            ports.add(found.port());
+          });
     }
     if (!rest.isEmpty() || ports.size() != requested.size()) {
       throw new BrokerException(

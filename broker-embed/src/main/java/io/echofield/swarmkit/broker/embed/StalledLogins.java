@@ -69,14 +69,12 @@ final class StalledLogins {
             Comparator.comparing((Channel connection) -> -countByHost.get(hosts.get(connection)))
                 .thenComparing(firstSeenMillis::get))
         .limit(Math.max(0, excess))
-        .filter(
-            connection ->
-                monoMillis - firstSeenMillis.get(connection)
-                    >= BrokerLimits.OVERLOAD_LOGIN_TIMEOUT_MILLIS)
-        .forEach(
-            connection -> {
-              var unused = connection.close();
-            });
+        .filter(connection ->
+            monoMillis - firstSeenMillis.get(connection)
+                >= BrokerLimits.OVERLOAD_LOGIN_TIMEOUT_MILLIS)
+        .forEach(connection -> {
+          var unused = connection.close();
+        });
   }
 
   private static boolean isLoggingIn(Channel connection) {

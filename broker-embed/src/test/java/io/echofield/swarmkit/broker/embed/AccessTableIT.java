@@ -257,13 +257,12 @@ class AccessTableIT {
     clients.shutdown();
     return Stream.concat(
         cases.stream()
-            .map(
-                one ->
-                    dynamicTest(
-                        one.toString(),
-                        () ->
-                            assertThat(results.get(cases.indexOf(one)).get())
-                                .isEqualTo(one.allowed() || one.isDroppedSilently()))),
+            .map(one ->
+                dynamicTest(
+                    one.toString(),
+                    () ->
+                        assertThat(results.get(cases.indexOf(one)).get())
+                            .isEqualTo(one.allowed() || one.isDroppedSilently()))),
         Stream.of(dynamicTest("only what is allowed arrives", () -> onlyAllowedArrives(cases))));
   }
 

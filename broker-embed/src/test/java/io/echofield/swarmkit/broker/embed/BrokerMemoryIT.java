@@ -71,9 +71,8 @@ class BrokerMemoryIT {
     try (Client node = Client.node(endpoints.port(), "n1")) {
       assertThat(node.subscribe("swarm/#", 0)).isZero();
       await()
-          .until(
-              () ->
-                  node.publish("swarm/health/n1", "ok", false) == 0 && !node.received().isEmpty());
+          .until(() ->
+              node.publish("swarm/health/n1", "ok", false) == 0 && !node.received().isEmpty());
       assertThat(states).isEmpty();
       Files.readAllLines(Path.of("/proc/" + endpoints.pid() + "/status")).stream()
           .filter(line -> line.startsWith("VmHWM"))
@@ -130,11 +129,10 @@ class BrokerMemoryIT {
     AtomicLong total = agent.countReceived();
     total.addAndGet(first.other() + first.tooLarge());
     await()
-        .untilAsserted(
-            () -> {
-              broker.takeMissed("source").ifPresent(m -> total.addAndGet(m.other() + m.tooLarge()));
-              assertThat(total).hasValue(devices);
-            });
+        .untilAsserted(() -> {
+          broker.takeMissed("source").ifPresent(m -> total.addAndGet(m.other() + m.tooLarge()));
+          assertThat(total).hasValue(devices);
+        });
   }
 
   @ParameterizedTest(name = "30 stalled subscribers, {0} messages of {1} bytes each at QoS {2}")
@@ -306,13 +304,11 @@ class BrokerMemoryIT {
     try {
       for (Future<Integer> result :
           IntStream.range(0, count)
-              .mapToObj(
-                  i ->
-                      threads.submit(
-                          () -> {
-                            step.run(i);
-                            return i;
-                          }))
+              .mapToObj(i ->
+                  threads.submit(() -> {
+                    step.run(i);
+                    return i;
+                  }))
               .toList()) {
         result.get();
       }

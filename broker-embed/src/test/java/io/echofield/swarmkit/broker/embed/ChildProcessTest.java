@@ -48,8 +48,7 @@ class ChildProcessTest {
     }
     assertThat(lines.list)
         .extracting(ILoggingEvent::getFormattedMessage)
-        .anyMatch(
-            line ->
-                line.matches("broker=child state=starting seconds=\\d+ waiting_for=\"its files\""));
+        .anyMatch(line ->
+            line.matches("broker=child state=starting seconds=\\d+ waiting_for=\"its files\""));
   }
 }

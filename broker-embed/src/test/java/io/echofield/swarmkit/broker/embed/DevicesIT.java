@@ -89,10 +89,9 @@ class DevicesIT {
 
       assertThat(reader.receive().bytes()).isEqualTo(80);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(broker.droppedTopics("shed"))
-                      .containsExactly("tasmota/discovery/0A1B2C/config", "cmnd/shed/POWER"));
+          .untilAsserted(() ->
+              assertThat(broker.droppedTopics("shed"))
+                  .containsExactly("tasmota/discovery/0A1B2C/config", "cmnd/shed/POWER"));
     }
   }
 

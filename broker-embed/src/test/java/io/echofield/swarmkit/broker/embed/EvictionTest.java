@@ -64,10 +64,8 @@ class EvictionTest {
     AccessPolicy policy = new AccessPolicy(new NodeTopics("swarm"), Anonymous.HEALTH, table);
     ClientService clients = clients(marked, new ArrayList<>(there));
     new Eviction(policy, logins, clients, retained(), () -> uptimeSeconds)
-        .run(
-            () ->
-                CompletableFuture.completedFuture(
-                    Set.of("swarm/health/van-1", "swarm/health/gone")));
+        .run(() ->
+            CompletableFuture.completedFuture(Set.of("swarm/health/van-1", "swarm/health/gone")));
   }
 
   private ClientService clients(List<String> marked, List<String> there) {

@@ -66,11 +66,10 @@ class MissedMessagesIT {
       }
       AtomicLong received = agent.countReceived();
       await()
-          .untilAsserted(
-              () -> {
-                broker.takeMissed("stalled").ifPresent(more -> missed.addAndGet(more.other()));
-                assertThat(received.get() + missed.get()).isEqualTo(1_000);
-              });
+          .untilAsserted(() -> {
+            broker.takeMissed("stalled").ifPresent(more -> missed.addAndGet(more.other()));
+            assertThat(received.get() + missed.get()).isEqualTo(1_000);
+          });
     }
     assertThat(missed).hasPositiveValue();
   }
@@ -88,11 +87,10 @@ class MissedMessagesIT {
 
       leave(agent);
       await(Duration.ofSeconds(30))
-          .until(
-              () -> {
-                device.publish("absent/allowed", 1, 0, false);
-                return broker.takeMissed("absent").isPresent();
-              });
+          .until(() -> {
+            device.publish("absent/allowed", 1, 0, false);
+            return broker.takeMissed("absent").isPresent();
+          });
     }
   }
 
@@ -150,11 +148,10 @@ class MissedMessagesIT {
   private static void readUntil(
       DurableSubscriber agent, List<String> topics, BooleanSupplier condition) {
     await()
-        .until(
-            () -> {
-              agent.poll().ifPresent(next -> topics.add(next.message().topic()));
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          agent.poll().ifPresent(next -> topics.add(next.message().topic()));
+          return condition.getAsBoolean();
+        });
   }
 
   private static DurableSubscriber subscriber(int atPort, String source) {

@@ -71,19 +71,19 @@ class OtherToolsIT {
             folder.resolve("bridge.conf"),
             Texts.format(
                 """
-            user root
-            listener %d 127.0.0.1
-            allow_anonymous true
-            connection swarm
-            address 127.0.0.1:%d
-            %s
-            notifications false
-            bridge_cafile %s
-            remote_username bridge
-            remote_password %s
-            topic swarm/# in 0
-            topic site/# out 1
-            """,
+                user root
+                listener %d 127.0.0.1
+                allow_anonymous true
+                connection swarm
+                address 127.0.0.1:%d
+                %s
+                notifications false
+                bridge_cafile %s
+                remote_username bridge
+                remote_password %s
+                topic swarm/# in 0
+                topic site/# out 1
+                """,
                 port,
                 endpoints.tlsPort().orElseThrow(),
                 protocol,

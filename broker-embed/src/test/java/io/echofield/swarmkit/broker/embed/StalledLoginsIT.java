@@ -31,10 +31,9 @@ class StalledLoginsIT {
         call(InetAddress.getLoopbackAddress(), port);
       }
       await(Duration.ofSeconds(20))
-          .until(
-              () ->
-                  callers.stream().filter(StalledLoginsIT::isOpen).count()
-                      <= BrokerLimits.SLOW_LOGINS_MAX);
+          .until(() ->
+              callers.stream().filter(StalledLoginsIT::isOpen).count()
+                  <= BrokerLimits.SLOW_LOGINS_MAX);
       assertThat(isOpen(slow)).isTrue();
       assertThat(member.subscribe("swarm/#")).isEqualTo(1);
       try (Client late = Client.node(port, "n2")) {

@@ -52,12 +52,11 @@ class FuzzerTest {
   @Test
   void theCostOfAFirstCallIsIgnored() {
     AtomicInteger calls = new AtomicInteger();
-    readWord(
-        text -> {
-          if (calls.incrementAndGet() == 1) {
-            assertThat(ReferenceWork.measureNanos()).isPositive();
-          }
-        });
+    readWord(text -> {
+      if (calls.incrementAndGet() == 1) {
+        assertThat(ReferenceWork.measureNanos()).isPositive();
+      }
+    });
     assertThat(calls).hasValueGreaterThan(1);
   }
 

@@ -114,12 +114,11 @@ public final class Call {
 
   /** Returns a copy whose dry run invokes the regular handler with this flag set. */
   public Call withDryRun(String flag) {
-    return withDryRun(
-        (calls, arguments) -> {
-          Map<String, Object> more = new TreeMap<>(arguments);
-          more.put(flag, true);
-          return calls.apply(name(), more);
-        });
+    return withDryRun((calls, arguments) -> {
+      Map<String, Object> more = new TreeMap<>(arguments);
+      more.put(flag, true);
+      return calls.apply(name(), more);
+    });
   }
 
   /** Invokes the handler, and converts a refusal to an error response. */

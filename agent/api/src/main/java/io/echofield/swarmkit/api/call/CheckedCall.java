@@ -59,12 +59,11 @@ public final class CheckedCall {
 
   private CheckedCall(CallSignature signature, Map<String, Object> arguments) {
     this.signature = signature;
-    arguments.forEach(
-        (key, value) -> {
-          if (value != null) {
-            givenArguments.put(String.valueOf(key), value);
-          }
-        });
+    arguments.forEach((key, value) -> {
+      if (value != null) {
+        givenArguments.put(String.valueOf(key), value);
+      }
+    });
   }
 
   /**
@@ -258,12 +257,11 @@ public final class CheckedCall {
   private void parseDryRun(String key, Object value) {
     boolean wanted =
         parseBoolean(value)
-            .orElseThrow(
-                () ->
-                    new CallRefusal(
-                        Exit.USAGE,
-                        "`" + abbreviate(key) + "` must be true or false; nothing was changed",
-                        "send \"dry_run\": true"));
+            .orElseThrow(() ->
+                new CallRefusal(
+                    Exit.USAGE,
+                    "`" + abbreviate(key) + "` must be true or false; nothing was changed",
+                    "send \"dry_run\": true"));
     dryRun |= wanted;
     if (!key.equals(DRY_RUN) || !(value instanceof Boolean)) {
       warnings.add("`" + abbreviate(key) + "` was read as \"dry_run\": " + wanted + ".");

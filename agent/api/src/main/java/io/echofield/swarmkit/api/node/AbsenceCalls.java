@@ -64,10 +64,8 @@ final class AbsenceCalls {
       return declare(machine, state, untilMillis);
     }
     List<Author> machines = client.query(choice::resolve).machines();
-    client.run(
-        node ->
-            machines.forEach(
-                machine -> checkPermission(node, machine, "change the absence of %s")));
+    client.run(node ->
+        machines.forEach(machine -> checkPermission(node, machine, "change the absence of %s")));
     Row all = new Row();
     List<String> changed = new ArrayList<>();
     for (Author machine : machines) {

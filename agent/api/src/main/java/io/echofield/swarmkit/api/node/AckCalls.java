@@ -199,10 +199,9 @@ final class AckCalls {
     for (Problem part : problem.parts()) {
       for (Problem.Machine each : part.machines) {
         part.severityBySubject.keySet().stream()
-            .filter(
-                about ->
-                    (includeOpen && part.needsAttention())
-                        || snapshot.acknowledgement(each, about, HealthState.OK).isPresent())
+            .filter(about ->
+                (includeOpen && part.needsAttention())
+                    || snapshot.acknowledgement(each, about, HealthState.OK).isPresent())
             .forEach(about -> marks.add(new Mark(part, each, about)));
       }
     }
@@ -230,10 +229,8 @@ final class AckCalls {
         .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(nameOrKey))
         .findFirst()
         .map(snapshot::machine)
-        .orElseGet(
-            () ->
-                snapshot.machine(
-                    new Lookup(snapshot.node()).node(nameOrKey, snapshot.info().node())));
+        .orElseGet(() ->
+            snapshot.machine(new Lookup(snapshot.node()).node(nameOrKey, snapshot.info().node())));
   }
 
   private static CallRefusal noMatchingProblem(

@@ -168,9 +168,8 @@ public final class AgentApi implements DeclaredCalls {
         withExitCode(
             CallSignature.of("outbox.show", text("link")),
             a ->
-                withLinkDocuments(
-                    docs ->
-                        Documents.of("outbox.show", docs.outbox(a.optionalText("link"))).ok())));
+                withLinkDocuments(docs ->
+                    Documents.of("outbox.show", docs.outbox(a.optionalText("link"))).ok())));
   }
 
   private List<Call> healthCalls() {
@@ -313,11 +312,10 @@ public final class AgentApi implements DeclaredCalls {
         .storeNotices()
         .forEach(
             fault -> externalProblems.add(ProblemCode.STORE_FAULT.reason().with("cause", fault)));
-    return client.query(
-        node -> {
-          NodeSnapshot snapshot = snapshot(node);
-          return answer.apply(snapshot, Problems.of(snapshot, externalProblems));
-        });
+    return client.query(node -> {
+      NodeSnapshot snapshot = snapshot(node);
+      return answer.apply(snapshot, Problems.of(snapshot, externalProblems));
+    });
   }
 
   private ApiAnswer status(boolean withRemoved) {
@@ -408,28 +406,26 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
-    return client.query(
-        node -> {
-          Optional<String> name =
-              arguments.optionalText("node").filter(n -> !n.equals(info.node().text()));
-          return name.isEmpty()
-              ? documents(node).health()
-              : documents(node).health(new Lookup(node).node(name.get(), info.node()));
-        });
+    return client.query(node -> {
+      Optional<String> name =
+          arguments.optionalText("node").filter(n -> !n.equals(info.node().text()));
+      return name.isEmpty()
+          ? documents(node).health()
+          : documents(node).health(new Lookup(node).node(name.get(), info.node()));
+    });
   }
 
   /** Handles {@code why.health}, reading the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
     client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     List<TaskSortKey> newest =
-        client.query(
-            node ->
-                node.ledger()
-                    .index()
-                    .page(
-                        TaskFilter.ALL.withoutInternal(),
-                        Optional.empty(),
-                        PeerRepairCounts.TASKS_MAX));
+        client.query(node ->
+            node.ledger()
+                .index()
+                .page(
+                    TaskFilter.ALL.withoutInternal(),
+                    Optional.empty(),
+                    PeerRepairCounts.TASKS_MAX));
     PeerRepairCounts peerRepairs = new PeerRepairCounts();
     client.forEachSlice(
         newest,

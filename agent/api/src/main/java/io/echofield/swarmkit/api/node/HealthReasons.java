@@ -67,10 +67,9 @@ final class HealthReasons {
   private SortedMap<String, Reading> readingsToExplain() {
     SortedMap<String, Reading> all = readings(node);
     all.values()
-        .removeIf(
-            reading ->
-                reading.state() == HealthState.OK
-                    && watchers(reading).stream().noneMatch(this::shouldReport));
+        .removeIf(reading ->
+            reading.state() == HealthState.OK
+                && watchers(reading).stream().noneMatch(this::shouldReport));
     return all;
   }
 

@@ -135,9 +135,8 @@ final class LinkDocuments {
     return links.stream()
         .filter(link -> name.isEmpty() || link.name().text().equals(name.get()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no link is called \"" + name.get() + "\"; there are " + names));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "no link is called \"" + name.get() + "\"; there are " + names));
   }
 }

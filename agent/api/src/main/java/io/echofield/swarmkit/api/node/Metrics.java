@@ -183,11 +183,10 @@ final class Metrics {
     }
     out.beginFamily(
         "echofield_peer_age_seconds", "Age of the newest health report of another node.");
-    peerByName.forEach(
-        (peer, view) ->
-            view.peer()
-                .flatMap(known -> Documents.age(known.lastSeenWallMillis(), snapshot.nowMillis()))
-                .ifPresent(age -> out.sample(age, "peer", peer)));
+    peerByName.forEach((peer, view) ->
+        view.peer()
+            .flatMap(known -> Documents.age(known.lastSeenWallMillis(), snapshot.nowMillis()))
+            .ifPresent(age -> out.sample(age, "peer", peer)));
     writePeerReadings(peerByName);
   }
 
@@ -195,13 +194,11 @@ final class Metrics {
     out.beginFamily(
         "echofield_peer_reading",
         "Last reported value of a reading that another node names in health.readings.");
-    peerByName.forEach(
-        (peer, view) -> {
-          for (Reading reading : view.report().map(HealthReport::namedReadings).orElse(List.of())) {
-            out.sample(
-                BigDecimal.valueOf(reading.milli(), 3), "peer", peer, "reading", reading.name());
-          }
-        });
+    peerByName.forEach((peer, view) -> {
+      for (Reading reading : view.report().map(HealthReport::namedReadings).orElse(List.of())) {
+        out.sample(BigDecimal.valueOf(reading.milli(), 3), "peer", peer, "reading", reading.name());
+      }
+    });
   }
 
   private void writeLedger(SwarmNode node) {
@@ -258,14 +255,13 @@ final class Metrics {
 
   private void writeTraffic() {
     out.beginFamily("echofield_link_up", "Whether the link is up.");
-    links.forEach(
-        link ->
-            out.sample(
-                link.state() == LinkStatus.State.UP ? 1 : 0,
-                LINK,
-                link.name().text(),
-                "kind",
-                link.kind().toLowerCase(Locale.ROOT)));
+    links.forEach(link ->
+        out.sample(
+            link.state() == LinkStatus.State.UP ? 1 : 0,
+            LINK,
+            link.name().text(),
+            "kind",
+            link.kind().toLowerCase(Locale.ROOT)));
     writeLinkCounter("sent_bytes", "Bytes sent over the link.", LinkStatus::sentBytes);
     writeLinkCounter("sent_frames", "Frames sent over the link.", LinkStatus::sentFrames);
     writeLinkCounter("received_bytes", "Bytes received over the link.", LinkStatus::receivedBytes);

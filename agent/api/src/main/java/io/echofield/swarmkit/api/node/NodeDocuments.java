@@ -145,11 +145,10 @@ final class NodeDocuments {
             report.map(HealthReport::uptimeSeconds),
             node.readOnly()
                 .map(ReadOnly::reason)
-                .or(
-                    () ->
-                        new RuleReasons(node, nowMillis)
-                            .widespreadProblem()
-                            .map(ReasonParts::shortMessage)),
+                .or(() ->
+                    new RuleReasons(node, nowMillis)
+                        .widespreadProblem()
+                        .map(ReasonParts::shortMessage)),
             Optional.of(node.checkErrors()));
     return answerWithExitCode(
         "health.show", health, List.of(HealthState.OK.word(), STARTING).contains(state()));
@@ -208,12 +207,11 @@ final class NodeDocuments {
 
   private List<String> senders(boolean reachable) {
     return snapshot.alertIndex().senders().stream()
-        .filter(
-            sender ->
-                snapshot.peers().stream()
-                    .filter(view -> view.state().isReachable() == reachable)
-                    .flatMap(view -> view.peer().stream())
-                    .anyMatch(peer -> peer.author().equals(sender)))
+        .filter(sender ->
+            snapshot.peers().stream()
+                .filter(view -> view.state().isReachable() == reachable)
+                .flatMap(view -> view.peer().stream())
+                .anyMatch(peer -> peer.author().equals(sender)))
         .map(node::nameOf)
         .sorted(NaturalOrder.NAMES)
         .toList();
@@ -308,9 +306,8 @@ final class NodeDocuments {
         view.via().isPresent()
             ? Optional.empty()
             : view.author()
-                .flatMap(
-                    peer ->
-                        report.flatMap(last -> machineUptimeSeconds(peer, last.uptimeSeconds()))),
+                .flatMap(peer ->
+                    report.flatMap(last -> machineUptimeSeconds(peer, last.uptimeSeconds()))),
         report.isPresent() ? Documents.age(view.reportedWallMillis(), nowMillis) : Optional.empty(),
         report
             .filter(last -> view.isCarried() && last.state() != HealthState.OFFLINE)
@@ -342,10 +339,9 @@ final class NodeDocuments {
     return node.ledger().logs().values().stream()
         .filter(LogState::isForked)
         .limit(FORKS_MAX)
-        .map(
-            log ->
-                new NodeStatus.Fork(
-                    node.nameOf(log.log().author()), log.log().toString(), log.forkedEntryCount()))
+        .map(log ->
+            new NodeStatus.Fork(
+                node.nameOf(log.log().author()), log.log().toString(), log.forkedEntryCount()))
         .toList();
   }
 

@@ -13,10 +13,9 @@ public record PolledMember(String node, boolean reachable) {
     long now = System.currentTimeMillis();
     return members.stream()
         .sorted(Comparator.comparing(core::nameOf, NaturalOrder.NAMES))
-        .map(
-            member ->
-                new PolledMember(
-                    core.nameOf(member), core.board().viewIfReachable(member, now).isPresent()))
+        .map(member ->
+            new PolledMember(
+                core.nameOf(member), core.board().viewIfReachable(member, now).isPresent()))
         .toList();
   }
 }

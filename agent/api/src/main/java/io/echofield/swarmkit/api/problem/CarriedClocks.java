@@ -51,10 +51,8 @@ final class CarriedClocks {
     return node.report().flatMap(report -> report.reading(PeerClocks.READING)).isEmpty()
         && snapshot.peers().stream()
             .flatMap(view -> view.peer().stream())
-            .anyMatch(
-                peer ->
-                    peer.report().isPresent()
-                        && Math.abs(peer.reportLagMillis()) < THRESHOLD_MILLIS);
+            .anyMatch(peer ->
+                peer.report().isPresent() && Math.abs(peer.reportLagMillis()) < THRESHOLD_MILLIS);
   }
 
   private boolean isBehind(PeerView view) {
@@ -72,10 +70,8 @@ final class CarriedClocks {
         || node.roster().memberSinceMillis(author) - report.time().wallMillis() >= THRESHOLD_MILLIS
         || taskLagMillis(author)
             // A smaller lag than the task's means that the clock has been set since.
-            .filter(
-                lag ->
-                    lag >= THRESHOLD_MILLIS
-                        && lag < station.get().reportLagMillis() + THRESHOLD_MILLIS)
+            .filter(lag ->
+                lag >= THRESHOLD_MILLIS && lag < station.get().reportLagMillis() + THRESHOLD_MILLIS)
             .isPresent();
   }
 
@@ -88,11 +84,10 @@ final class CarriedClocks {
         .stream()
         .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
         .filter(task -> task.accepted() && !task.creator().equals(station))
-        .flatMap(
-            task ->
-                AttemptTimes.lastStep(node, task)
-                    .map(step -> task.create().hlc().wallMillis() - step.hlc().wallMillis())
-                    .stream())
+        .flatMap(task ->
+            AttemptTimes.lastStep(node, task)
+                .map(step -> task.create().hlc().wallMillis() - step.hlc().wallMillis())
+                .stream())
         .findFirst();
   }
 

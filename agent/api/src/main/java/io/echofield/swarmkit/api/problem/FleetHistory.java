@@ -208,14 +208,11 @@ public final class FleetHistory {
     String prefix = machine + " ";
     previousPeriods
         .subMap(prefix, prefix + Character.MAX_VALUE)
-        .forEach(
-            (key, period) -> {
-              if (report
-                  .flatMap(first -> first.reading(key.substring(prefix.length())))
-                  .isEmpty()) {
-                periods.put(key, period);
-              }
-            });
+        .forEach((key, period) -> {
+          if (report.flatMap(first -> first.reading(key.substring(prefix.length()))).isEmpty()) {
+            periods.put(key, period);
+          }
+        });
   }
 
   /** Returns the previous period if the state is unchanged, otherwise {@code fresh}. */
@@ -229,9 +226,8 @@ public final class FleetHistory {
     long step = now.wallMillis() - now.monoMillis() - clockOffsetMillis;
     clockOffsetMillis += step;
     if (Math.abs(step) > STEP_MILLIS_MIN) {
-      previousPeriods.replaceAll(
-          (key, one) ->
-              new StatePeriod(one.state(), one.sinceMillis() + step, one.startObserved()));
+      previousPeriods.replaceAll((key, one) ->
+          new StatePeriod(one.state(), one.sinceMillis() + step, one.startObserved()));
     }
   }
 

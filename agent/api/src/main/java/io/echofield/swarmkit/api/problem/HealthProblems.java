@@ -56,9 +56,8 @@ final class HealthProblems {
    * step.
    */
   HealthProblems(NodeSnapshot snapshot, List<Reason> detailed) {
-    detailed.forEach(
-        reason ->
-            detailedByReading.put(List.of(reason.text("node"), reason.text("reading")), reason));
+    detailed.forEach(reason ->
+        detailedByReading.put(List.of(reason.text("node"), reason.text("reading")), reason));
     this.snapshot = snapshot;
     this.node = snapshot.node();
     boolean isIndexed = node.ledger().index().advanceRecent();
@@ -102,12 +101,9 @@ final class HealthProblems {
       } else if (showsLastReport(view)) {
         long reported = view.reportedWallMillis();
         healthProblem(snapshot.machine(view), report.get(), reported)
-            .map(
-                problem ->
-                    problem.addDetail(
-                        Phrase.LAST_REPORT
-                            .reason()
-                            .withSpan("span", snapshot.nowMillis() - reported)))
+            .map(problem ->
+                problem.addDetail(
+                    Phrase.LAST_REPORT.reason().withSpan("span", snapshot.nowMillis() - reported)))
             .ifPresent(problems::add);
       }
     }
@@ -163,11 +159,8 @@ final class HealthProblems {
             .filter(reading -> reading.state() != HealthState.OK)
             .filter(reading -> !reading.name().equals(Turn.READING))
             .sorted(
-                Comparator.comparing(
-                        (Reading each) ->
-                            snapshot
-                                .acknowledgement(machine, each.name(), each.state())
-                                .isPresent())
+                Comparator.comparing((Reading each) ->
+                        snapshot.acknowledgement(machine, each.name(), each.state()).isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
                     // A duplicate node comes first: the other readings may be from either copy.
                     .thenComparing(each -> !each.equals(IncarnationDetector.DUPLICATE))
@@ -181,19 +174,16 @@ final class HealthProblems {
     if (!bad.isEmpty()
         && bad.stream().allMatch(each -> ScheduleReading.SKIPPED.schedule(each).isPresent())
         && stalledTasks.stream()
-            .anyMatch(
-                each ->
-                    each.kind() == StalledTask.Kind.BLOCKING
-                        && each.machine().equals(machine.id()))) {
+            .anyMatch(each ->
+                each.kind() == StalledTask.Kind.BLOCKING && each.machine().equals(machine.id()))) {
       return Optional.empty(); // The blocking job's problem already lists the schedules.
     }
     List<StalledTask> before = List.copyOf(stalledTasks);
     List<Problem> further =
         bad.stream()
             .skip(1)
-            .map(
-                each ->
-                    readingsProblem(machine, report, reportedMillis, List.of(each), each.state()))
+            .map(each ->
+                readingsProblem(machine, report, reportedMillis, List.of(each), each.state()))
             .toList();
     // Only the listed problem may stand for a stalled task.
     stalledTasks.clear();
@@ -338,9 +328,8 @@ final class HealthProblems {
         .or(() -> usageDetail(reading))
         .or(() -> Optional.ofNullable(node.findings().reasons().get(reading.name())))
         .filter(cause -> !cause.isEmpty())
-        .map(
-            cause ->
-                Phrase.READING_CAUSE.reason().with("reading", reading.name()).with("cause", cause));
+        .map(cause ->
+            Phrase.READING_CAUSE.reason().with("reading", reading.name()).with("cause", cause));
   }
 
   private Optional<String> usageDetail(Reading reading) {
@@ -382,12 +371,8 @@ final class HealthProblems {
         .map(NodeProfile.Action::name)
         .filter(name -> name.text().startsWith("clean-"))
         .findFirst()
-        .map(
-            name ->
-                Phrase.CLEAN
-                    .reason()
-                    .with("action", name.text())
-                    .with("typed", machine.commandName()));
+        .map(name ->
+            Phrase.CLEAN.reason().with("action", name.text()).with("typed", machine.commandName()));
   }
 
   /**
@@ -412,9 +397,8 @@ final class HealthProblems {
     return stalledTasks.stream()
         .filter(stalled -> schedule.isPresent() && stalled.machine().equals(author))
         .filter(stalled -> stalled.kind() == StalledTask.Kind.FAILED)
-        .filter(
-            stalled ->
-                node.ledger().task(stalled.task()).flatMap(ScheduleNote::schedule).equals(schedule))
+        .filter(stalled ->
+            node.ledger().task(stalled.task()).flatMap(ScheduleNote::schedule).equals(schedule))
         .findFirst();
   }
 

@@ -88,11 +88,10 @@ public final class MissingConsent {
         .flatMap(consent -> consent.accepts().stream())
         .map(given -> List.of(given.split("[=,]")))
         .filter(given -> given.indexOf(wanted[0]) == 0)
-        .anyMatch(
-            given ->
-                given.size() == 1
-                    || given.contains(wildcard)
-                    || given.contains(wanted[wanted.length - 1]));
+        .anyMatch(given ->
+            given.size() == 1
+                || given.contains(wildcard)
+                || given.contains(wanted[wanted.length - 1]));
   }
 
   /**

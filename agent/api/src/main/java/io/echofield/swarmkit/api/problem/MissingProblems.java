@@ -149,9 +149,8 @@ final class MissingProblems {
     return view.state() == PeerState.SILENT
         && view.peer()
             .filter(peer -> !peer.isShutDown() && peer.report().isEmpty())
-            .filter(
-                peer ->
-                    snapshot.nowMillis() - peer.lastSeenWallMillis() < Absences.SAME_CAUSE_MILLIS)
+            .filter(peer ->
+                snapshot.nowMillis() - peer.lastSeenWallMillis() < Absences.SAME_CAUSE_MILLIS)
             .isPresent();
   }
 

@@ -130,12 +130,10 @@ public final class NodeSnapshot {
         // Skip relayed reports, which may be a minute old.
         .filter(view -> view.via().isEmpty() && view.state().isReachable())
         .filter(node::hasReportedSinceChange)
-        .filter(
-            view ->
-                view.report()
-                    .filter(
-                        report -> !HexFormat.of().toHexDigits(report.ledgerPrefix()).equals(own))
-                    .isPresent())
+        .filter(view ->
+            view.report()
+                .filter(report -> !HexFormat.of().toHexDigits(report.ledgerPrefix()).equals(own))
+                .isPresent())
         .toList();
   }
 }

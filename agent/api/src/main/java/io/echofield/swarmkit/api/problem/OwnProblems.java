@@ -72,13 +72,12 @@ final class OwnProblems {
     long windowStartMillis = snapshot.nowMillis() - REFUSAL_WINDOW_MILLIS;
     node.rejections()
         .counts()
-        .forEach(
-            (refusal, count) -> {
-              if (node.rejections().occurredSince(refusal, windowStartMillis)
-                  && !refusal.equals(FrameCodec.OWN_EARLIER_KEY)) {
-                add(refusalReason(node, refusal, windowStartMillis).with("count", count));
-              }
-            });
+        .forEach((refusal, count) -> {
+          if (node.rejections().occurredSince(refusal, windowStartMillis)
+              && !refusal.equals(FrameCodec.OWN_EARLIER_KEY)) {
+            add(refusalReason(node, refusal, windowStartMillis).with("count", count));
+          }
+        });
     problems.addAll(duplicateNames());
     if (!snapshot.info().live() && !snapshot.peers().isEmpty()) {
       add(ProblemCode.NOT_RUNNING.reason());
@@ -150,11 +149,10 @@ final class OwnProblems {
             .isPresent();
     view.currentBreak()
         .filter(discontinuity -> !reported)
-        .ifPresent(
-            discontinuity ->
-                problems.add(
-                    problem(code(discontinuity).reason().with("detail", discontinuity.detail()))
-                        .startedAt(discontinuity.sinceWallMillis())));
+        .ifPresent(discontinuity ->
+            problems.add(
+                problem(code(discontinuity).reason().with("detail", discontinuity.detail()))
+                    .startedAt(discontinuity.sinceWallMillis())));
     if (!view.writeError().isEmpty()) {
       add(ProblemCode.CONTINUITY_UNWRITTEN.reason().with("cause", view.writeError()));
     }
@@ -174,15 +172,14 @@ final class OwnProblems {
         .alertIndex()
         .swarmPause()
         .filter(pause -> pause.getValue().untilMillis() > 0)
-        .map(
-            pause ->
-                (snapshot.nowMillis() < pause.getValue().untilMillis()
-                        ? ProblemCode.SWARM_PAUSED_UNTIL
-                        : ProblemCode.SWARM_PAUSE_OVERDUE)
-                    .reason()
-                    .withTime("until", pause.getValue().untilMillis())
-                    .with("note", pause.getValue().reason())
-                    .with("by", snapshot.names().of(pause.getKey())))
+        .map(pause ->
+            (snapshot.nowMillis() < pause.getValue().untilMillis()
+                    ? ProblemCode.SWARM_PAUSED_UNTIL
+                    : ProblemCode.SWARM_PAUSE_OVERDUE)
+                .reason()
+                .withTime("until", pause.getValue().untilMillis())
+                .with("note", pause.getValue().reason())
+                .with("by", snapshot.names().of(pause.getKey())))
         .orElseGet(ProblemCode.SWARM_PAUSED::reason)
         .with("type_on", NodeNames.authorities(node));
   }
@@ -227,22 +224,20 @@ final class OwnProblems {
     for (PeerView view : snapshot.peers()) {
       view.peer()
           .filter(peer -> view.state().isReachable())
-          .ifPresent(
-              peer ->
-                  keys.computeIfAbsent(peer.name(), any -> new ArrayList<>())
-                      .add(peer.author().brief() + ".."));
+          .ifPresent(peer ->
+              keys.computeIfAbsent(peer.name(), any -> new ArrayList<>())
+                  .add(peer.author().brief() + ".."));
     }
     keys.values().removeIf(same -> same.size() == 1);
     List<Problem> shared = new ArrayList<>();
-    keys.forEach(
-        (name, same) ->
-            shared.add(
-                problem(
-                    ProblemCode.SAME_NAME
-                        .reason()
-                        .with("count", same.size())
-                        .with("name", name.isEmpty() ? "nothing" : name)
-                        .with("keys", same))));
+    keys.forEach((name, same) ->
+        shared.add(
+            problem(
+                ProblemCode.SAME_NAME
+                    .reason()
+                    .with("count", same.size())
+                    .with("name", name.isEmpty() ? "nothing" : name)
+                    .with("keys", same))));
     return shared;
   }
 }

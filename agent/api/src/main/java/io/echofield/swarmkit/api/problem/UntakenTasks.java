@@ -51,9 +51,8 @@ final class UntakenTasks {
    */
   private boolean awaitsNewMember(TaskView task) {
     return NodeSettings.nodeNamedBy(task.body().labels())
-        .filter(
-            name ->
-                node.roster().members().stream().noneMatch(one -> one.name().text().equals(name)))
+        .filter(name ->
+            node.roster().members().stream().noneMatch(one -> one.name().text().equals(name)))
         .isPresent();
   }
 

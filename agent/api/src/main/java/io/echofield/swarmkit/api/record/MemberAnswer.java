@@ -74,10 +74,9 @@ public record MemberAnswer(State state, String detail) {
    * refused.
    */
   public boolean publish(TaskKey record, NodeClient client) {
-    return client.query(
-            node ->
-                !node.ledger().mayWrite(node.self())
-                    || equals(latestByMember(record, node).get(node.self())))
+    return client.query(node ->
+        !node.ledger().mayWrite(node.self())
+            || equals(latestByMember(record, node).get(node.self())))
         || !client.command(new Command.AddNote(record, note()), "answer").isError();
   }
 

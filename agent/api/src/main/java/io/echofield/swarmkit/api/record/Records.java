@@ -80,11 +80,9 @@ public final class Records {
   public <T extends MessageLite> void write(RecordType<T> type, String subject, T value) {
     Author self = client.query(SwarmNode::self);
     // A machine that has just joined gets the roster a moment later.
-    MemberAnswer.await(
-        () ->
-            client.query(
-                node ->
-                    !node.ledger().mayWrite(self) && !node.roster().revoked().containsKey(self)));
+    MemberAnswer.await(() ->
+        client.query(
+            node -> !node.ledger().mayWrite(self) && !node.roster().revoked().containsKey(self)));
     if (!client.query(node -> node.ledger().mayWrite(self) && type.isWriter(node, self))) {
       throw new CallRefusal(
           Exit.DENIED,

@@ -62,18 +62,16 @@ public final class PeerRepairCounts {
   /** Returns one line for each action that fixed this problem on some node. */
   public List<String> lines(String reading, SwarmNode node, long nowMillis) {
     List<String> lines = new ArrayList<>();
-    countByRepair.forEach(
-        (repairKey, count) -> {
-          if (repairKey.reading().equals(reading)
-              && count.successes() > 0
-              && lines.size() < LINES_MAX) {
-            Reason helped =
-                RuleReasons.successRate(repairKey.action(), count.successes(), count.attempts());
-            Reason last = RuleReasons.withLastRepairAge(helped, count.lastMillis(), nowMillis);
-            lines.add(
-                MessageCatalog.of(last.with("node", node.nameOf(repairKey.node())), "elsewhere"));
-          }
-        });
+    countByRepair.forEach((repairKey, count) -> {
+      if (repairKey.reading().equals(reading)
+          && count.successes() > 0
+          && lines.size() < LINES_MAX) {
+        Reason helped =
+            RuleReasons.successRate(repairKey.action(), count.successes(), count.attempts());
+        Reason last = RuleReasons.withLastRepairAge(helped, count.lastMillis(), nowMillis);
+        lines.add(MessageCatalog.of(last.with("node", node.nameOf(repairKey.node())), "elsewhere"));
+      }
+    });
     return lines;
   }
 }

@@ -63,15 +63,13 @@ public final class RuleReasons {
           case FINISHED ->
               task(episode)
                   .flatMap(RepairNote::dryRunResult)
-                  .map(
-                      would ->
-                          RuleCode.RULE_REHEARSED
-                              .reason()
-                              .with("would", would)
-                              .with(
-                                  "mode",
-                                  node.whyPassive(episode)
-                                      .orElseGet(WaitCode.DRY_RUN_OF_NODE::reason)))
+                  .map(would ->
+                      RuleCode.RULE_REHEARSED
+                          .reason()
+                          .with("would", would)
+                          .with(
+                              "mode",
+                              node.whyPassive(episode).orElseGet(WaitCode.DRY_RUN_OF_NODE::reason)))
                   .orElseGet(RuleCode.RULE_RESTS::reason);
         };
     return reason
@@ -196,12 +194,11 @@ public final class RuleReasons {
         .filter(past -> past.rule().equals(episode.rule().name()))
         .collect(
             Collectors.groupingBy(past -> past.action().text(), TreeMap::new, Collectors.toList()))
-        .forEach(
-            (action, actionRuns) ->
-                tried.add(
-                    withLastRepairAge(
-                        successRate(action, countSuccesses(actionRuns), actionRuns.size()),
-                        actionRuns)));
+        .forEach((action, actionRuns) ->
+            tried.add(
+                withLastRepairAge(
+                    successRate(action, countSuccesses(actionRuns), actionRuns.size()),
+                    actionRuns)));
     return tried;
   }
 

@@ -58,10 +58,8 @@ final class NamedTasks {
         ref ->
             group(ref)
                 .<Record>map(Group::explain)
-                .orElseGet(
-                    () ->
-                        query(
-                            ref, (docs, task) -> docs.explain(task, ref.archived().isPresent()))));
+                .orElseGet(() ->
+                    query(ref, (docs, task) -> docs.explain(task, ref.archived().isPresent()))));
   }
 
   TaskHistory history(Arguments arguments) {
@@ -79,11 +77,10 @@ final class NamedTasks {
     TaskRef ref = findModifiable(arguments);
     return group(ref)
         .map(group -> group.cancel(reason))
-        .orElseGet(
-            () -> {
-              TaskChanged unused = run(ref, task -> new Command.CancelTask(task, reason));
-              return query(ref, TaskDocuments::cancelResult);
-            });
+        .orElseGet(() -> {
+          TaskChanged unused = run(ref, task -> new Command.CancelTask(task, reason));
+          return query(ref, TaskDocuments::cancelResult);
+        });
   }
 
   /**

@@ -134,11 +134,10 @@ final class OrderAdvice {
         "on " + name + ", run sudo echofield config accept " + ShellWord.of("repairs=" + typed);
     Optional<Result> danger =
         ManagedUnits.dangerReason(typed, "")
-            .map(
-                why ->
-                    Result.invalid(
-                        name + " does not restart " + typed + ": " + why,
-                        "specify an ordinary service"));
+            .map(why ->
+                Result.invalid(
+                    name + " does not restart " + typed + ": " + why,
+                    "specify an ordinary service"));
     if (!action.equals(Orders.RESTART)) {
       return Optional.empty();
     } else if (known.isEmpty()) {
@@ -146,15 +145,12 @@ final class OrderAdvice {
           () -> Optional.of(Result.invalid(name + " has no service to restart", next)));
     }
     return known
-        .filter(
-            order ->
-                service != null && catalog.isOrder(order.name()) && rejectsOnlyService(order, task))
+        .filter(order ->
+            service != null && catalog.isOrder(order.name()) && rejectsOnlyService(order, task))
         .map(order -> order.variable().get(0).kind().allowed())
-        .map(
-            allowed ->
-                danger.orElse(
-                    Result.invalid(
-                        name + " restarts only " + allowed, "for another one, " + next)));
+        .map(allowed ->
+            danger.orElse(
+                Result.invalid(name + " restarts only " + allowed, "for another one, " + next)));
   }
 
   /** Returns whether the service name is the only invalid part of a restart task. */

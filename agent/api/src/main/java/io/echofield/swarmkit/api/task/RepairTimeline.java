@@ -44,9 +44,8 @@ final class RepairTimeline {
   static Optional<RepairTimeline> of(SwarmNode node, TaskView task) {
     return task.accepted()
         ? RepairNote.of(task)
-            .map(
-                note ->
-                    new RepairTimeline(node, task, note, node.healer().episodeOf(task.id().key())))
+            .map(note ->
+                new RepairTimeline(node, task, note, node.healer().episodeOf(task.id().key())))
         : Optional.empty();
   }
 

@@ -93,14 +93,13 @@ public final class TaskCalls {
   /** Returns a call that changes one task. A dry run only looks the task up. */
   private static Call mutatingCall(CallSignature signature, Call.RecordHandler answer) {
     return Call.ofRecord(signature, answer)
-        .withDryRun(
-            (calls, arguments) -> {
-              ApiAnswer shown = calls.apply("task.show", arguments);
-              TaskRow task = JsonRecords.read(TaskShow.class, shown.document()).row();
-              return shown.isError()
-                  ? shown
-                  : signature.dryRunAnswer().with(new Affected(task.id(), task.status())).ok();
-            });
+        .withDryRun((calls, arguments) -> {
+          ApiAnswer shown = calls.apply("task.show", arguments);
+          TaskRow task = JsonRecords.read(TaskShow.class, shown.document()).row();
+          return shown.isError()
+              ? shown
+              : signature.dryRunAnswer().with(new Affected(task.id(), task.status())).ok();
+        });
   }
 
   /** Decides whether the arguments describe a group or a single task. */
@@ -164,9 +163,8 @@ public final class TaskCalls {
     }
     Optional<TaskId> id = client.execute(command.apply(add));
     boolean isRefused =
-        client.query(
-            node ->
-                node.roster().isOpen() && !add.target().orElse(node.self()).equals(node.self()));
+        client.query(node ->
+            node.roster().isOpen() && !add.target().orElse(node.self()).equals(node.self()));
     String checkMessage = checkResult.isError() ? checkResult.error() : checkResult.notice();
     String notice = isRefused ? REFUSED_IN_OPEN_SWARM : checkMessage;
     return new TaskAdded(id.map(TaskId::toString), Documents.unlessEmpty(notice), Optional.empty());
@@ -189,10 +187,9 @@ public final class TaskCalls {
   }
 
   private ActionList actions(Arguments arguments) {
-    return client.query(
-        node ->
-            new ActionDocuments(node, actions, sources.commands())
-                .of(resolveNode(arguments.optionalText("node"), node)));
+    return client.query(node ->
+        new ActionDocuments(node, actions, sources.commands())
+            .of(resolveNode(arguments.optionalText("node"), node)));
   }
 
   private Author resolveNode(Optional<String> name, SwarmNode node) {

@@ -108,10 +108,9 @@ public final class TaskCheck {
         : station
             .expiryWarning(
                 node.nameOf(target), task.spec().expiresMillis() - node.now().wallMillis())
-            .map(
-                warning ->
-                    Result.notice(
-                        result.notice().isEmpty() ? warning : result.notice() + "\n" + warning))
+            .map(warning ->
+                Result.notice(
+                    result.notice().isEmpty() ? warning : result.notice() + "\n" + warning))
             .orElse(result);
   }
 
@@ -235,11 +234,9 @@ public final class TaskCheck {
         .catalog()
         .action(action)
         .map(known -> known.risk() != RiskClass.R0)
-        .orElseGet(
-            () ->
-                profile.actions().stream()
-                    .anyMatch(
-                        reported -> reported.name().equals(action) && reported.operatorsOnly()));
+        .orElseGet(() ->
+            profile.actions().stream()
+                .anyMatch(reported -> reported.name().equals(action) && reported.operatorsOnly()));
   }
 
   /**
@@ -335,11 +332,10 @@ public final class TaskCheck {
     SortedMap<String, String> labels = new TreeMap<>(profile.labels());
     labels.putIfAbsent("node", node.nameOf(author));
     return task.labels().stream()
-        .allMatch(
-            label -> {
-              int equals = label.indexOf('=');
-              return label.substring(equals + 1).equals(labels.get(label.substring(0, equals)));
-            });
+        .allMatch(label -> {
+          int equals = label.indexOf('=');
+          return label.substring(equals + 1).equals(labels.get(label.substring(0, equals)));
+        });
   }
 
   private static KnownActions reportedActions(NodeProfile profile) {

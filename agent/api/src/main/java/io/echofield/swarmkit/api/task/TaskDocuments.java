@@ -285,12 +285,9 @@ public final class TaskDocuments {
 
   private Optional<TaskWhy.Lease> lease(TaskView task) {
     return node.lease(task.id().key())
-        .map(
-            lease ->
-                new TaskWhy.Lease(
-                    names.of(lease.holder()),
-                    Documents.time(lease.untilWallMillis()),
-                    lease.lost()));
+        .map(lease ->
+            new TaskWhy.Lease(
+                names.of(lease.holder()), Documents.time(lease.untilWallMillis()), lease.lost()));
   }
 
   private Optional<Boolean> cancellingFlag(TaskView task) {

@@ -127,15 +127,13 @@ final class TaskReasons {
     }
     // A peer that has been silent since the cancellation may have received and started the task.
     Optional<PeerView> unaware =
-        peer.filter(
-                view ->
-                    !task.phase().isStarted()
-                        && task.updated().wallMillis()
-                            > view.peer().map(Peer::lastSeenWallMillis).orElse(Long.MAX_VALUE))
-            .filter(
-                view ->
-                    view.state().isReachable()
-                        || view.sinceWallMillis() >= task.create().hlc().wallMillis());
+        peer.filter(view ->
+                !task.phase().isStarted()
+                    && task.updated().wallMillis()
+                        > view.peer().map(Peer::lastSeenWallMillis).orElse(Long.MAX_VALUE))
+            .filter(view ->
+                view.state().isReachable()
+                    || view.sinceWallMillis() >= task.create().hlc().wallMillis());
     return TaskCode.TASK_CANCELLED
         .reason()
         .with("unaware", unaware.map(PeerView::label).orElse(""))
@@ -151,11 +149,8 @@ final class TaskReasons {
     }
     return task.target()
         .flatMap(jobs::blockingJobOn)
-        .map(
-            job ->
-                reason
-                    .with("job", job.body().action().text())
-                    .with("job_task", job.id().key().brief()))
+        .map(job ->
+            reason.with("job", job.body().action().text()).with("job_task", job.id().key().brief()))
         .orElse(reason);
   }
 
@@ -163,14 +158,11 @@ final class TaskReasons {
 
     return RepairNote.cureText(task)
         .map(seen -> TaskCode.TASK_HELPED.reason().with("seen", seen))
-        .or(
-            () ->
-                RepairNote.recurrenceText(task)
-                    .map(seen -> TaskCode.TASK_HELPED_BRIEFLY.reason().with("seen", seen)))
-        .or(
-            () ->
-                RepairNote.dryRunResult(task)
-                    .map(would -> explainDryRun(task).with("would", would)))
+        .or(() ->
+            RepairNote.recurrenceText(task)
+                .map(seen -> TaskCode.TASK_HELPED_BRIEFLY.reason().with("seen", seen)))
+        .or(() ->
+            RepairNote.dryRunResult(task).map(would -> explainDryRun(task).with("would", would)))
         .orElseGet(TaskCode.TASK_DONE::reason);
   }
 
@@ -247,9 +239,8 @@ final class TaskReasons {
             .orElse(labels.isEmpty() ? " --any" : labels);
     return task.spec().parameters().entrySet().stream()
         .filter(parameter -> !parameter.getKey().equals(refused))
-        .map(
-            parameter ->
-                " --param " + ShellWord.of(parameter.getKey() + "=" + parameter.getValue()))
+        .map(parameter ->
+            " --param " + ShellWord.of(parameter.getKey() + "=" + parameter.getValue()))
         .collect(Collectors.joining("", "echofield task add " + task.body().action() + where, ""));
   }
 
@@ -377,12 +368,11 @@ final class TaskReasons {
     return view.isEmpty()
         ? Optional.of(unseen.reason())
         : view.filter(peer -> !peer.state().isReachable())
-            .map(
-                peer ->
-                    gone.reason()
-                        .with("state", peer.state().word())
-                        .with("since", Documents.time(peer.sinceWallMillis()))
-                        .with("text", Presence.reason(peer, alertIndex)));
+            .map(peer ->
+                gone.reason()
+                    .with("state", peer.state().word())
+                    .with("since", Documents.time(peer.sinceWallMillis()))
+                    .with("text", Presence.reason(peer, alertIndex)));
   }
 
   /** Returns a reason if the named node is unreachable or is deferring the task. */
@@ -455,11 +445,10 @@ final class TaskReasons {
         holder.equals(node.self())
             ? code.reason()
             : explainAbsence(view, TaskCode.HOLDER_ABSENT, TaskCode.HOLDER_ABSENT)
-                .map(
-                    absent ->
-                        view.filter(PeerView::isCarried).isPresent()
-                            ? absent.with("carried", "yes")
-                            : absent)
+                .map(absent ->
+                    view.filter(PeerView::isCarried).isPresent()
+                        ? absent.with("carried", "yes")
+                        : absent)
                 .orElse(code.reason())
                 .with("peer", names.of(holder));
     Reason held = withTaskFields(task, how).with("status", task.status().word());

@@ -114,11 +114,10 @@ public final class TaskRequests {
   /** Searches this node's newest entries for a task with the given salt. */
   private Optional<TaskId> find(Bytes salt) {
     List<LogState> logs =
-        client.query(
-            node ->
-                node.ledger().logs().values().stream()
-                    .filter(log -> log.log().author().equals(node.self()))
-                    .toList());
+        client.query(node ->
+            node.ledger().logs().values().stream()
+                .filter(log -> log.log().author().equals(node.self()))
+                .toList());
     for (LogState log : logs) {
       long last = Math.max(0, log.maxSeq() - LOOK_BACK_SEQS);
       for (long to = log.maxSeq(); to > last; to -= SLICE_SEQS) {

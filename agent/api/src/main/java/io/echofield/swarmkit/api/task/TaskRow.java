@@ -83,10 +83,8 @@ public record TaskRow(
   public boolean isWaitingGroup() {
     return status == ReportedStatus.RUNNING
         && counts
-            .filter(
-                by ->
-                    by.containsKey(ReportedStatus.WAITING)
-                        && !by.containsKey(ReportedStatus.RUNNING))
+            .filter(by ->
+                by.containsKey(ReportedStatus.WAITING) && !by.containsKey(ReportedStatus.RUNNING))
             .isPresent();
   }
 

@@ -85,11 +85,10 @@ class DatedProblemsTest extends ProblemStory {
 
   @Test
   void eventsWhileTheNodeWasOffAreReportedAsUnknown() {
-    restartBase(
-        () -> {
-          van.crash();
-          reads(huts.get(0), FULL);
-        });
+    restartBase(() -> {
+      van.crash();
+      reads(huts.get(0), FULL);
+    });
     assertThat(brief()).containsExactly("disk-low [hut-1] on-site", "silent [van] on-site");
     assertThat(rows())
         .extracting(row -> row.get("details"))

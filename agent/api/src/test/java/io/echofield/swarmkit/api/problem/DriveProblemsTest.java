@@ -17,11 +17,10 @@ class DriveProblemsTest extends ProblemStory {
     assertThat(rows(withDrive(LinkStatus.State.CONNECTING))).isEmpty();
     assertThat(rows(withDrive(LinkStatus.State.DOWN)))
         .singleElement()
-        .satisfies(
-            row -> {
-              assertThat(row).containsEntry("code", "link-down").containsEntry("who", "you");
-              assertThat(row.toString()).contains("uid=echofield");
-            });
+        .satisfies(row -> {
+          assertThat(row).containsEntry("code", "link-down").containsEntry("who", "you");
+          assertThat(row.toString()).contains("uid=echofield");
+        });
   }
 
   @Test

@@ -55,21 +55,20 @@ abstract class ProblemStory {
 
   List<LinkStatus> links() {
     return Stream.of(near, ridge)
-        .map(
-            cell ->
-                new LinkStatus(
-                    cell.name(),
-                    "mqtt",
-                    "",
-                    cell.isUp() ? working : LinkStatus.State.DOWN,
-                    cell.isUp() ? "" : "connection refused",
-                    "",
-                    ridgeSince,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0))
+        .map(cell ->
+            new LinkStatus(
+                cell.name(),
+                "mqtt",
+                "",
+                cell.isUp() ? working : LinkStatus.State.DOWN,
+                cell.isUp() ? "" : "connection refused",
+                "",
+                ridgeSince,
+                0,
+                0,
+                0,
+                0,
+                0))
         .toList();
   }
 

@@ -24,11 +24,10 @@ class TaskProblemsTest extends ProblemStory {
     run(2);
     assertThat(rows())
         .hasSize(2)
-        .allSatisfy(
-            row -> {
-              assertThat(row).containsEntry("code", "needs-approval");
-              assertThat(row.toString()).doesNotContain("repair");
-            });
+        .allSatisfy(row -> {
+          assertThat(row).containsEntry("code", "needs-approval");
+          assertThat(row.toString()).doesNotContain("repair");
+        });
   }
 
   @Test

@@ -100,12 +100,11 @@ final class AgentReload {
         agent
             .settingsSource()
             .map(SettingsSource::read)
-            .orElseThrow(
-                () ->
-                    new AgentException(
-                        Exit.FAILED,
-                        "another program started this node, so it cannot read its settings again",
-                        "restart that program"));
+            .orElseThrow(() ->
+                new AgentException(
+                    Exit.FAILED,
+                    "another program started this node, so it cannot read its settings again",
+                    "restart that program"));
     if (result instanceof SettingsResult.Faulty faulty) {
       throw configError(faulty.faults());
     }

@@ -160,12 +160,11 @@ public final class CallRouter implements DeclaredCalls {
     SettingsResult.Loaded loaded =
         agent
             .loaded()
-            .orElseThrow(
-                () ->
-                    new AgentException(
-                        Exit.FAILED,
-                        "another program started this node, without a configuration file",
-                        ""));
+            .orElseThrow(() ->
+                new AgentException(
+                    Exit.FAILED,
+                    "another program started this node, without a configuration file",
+                    ""));
     return ConfigDocument.of(loaded, agent.node().sharedTexts(), arguments.flag("effective"));
   }
 

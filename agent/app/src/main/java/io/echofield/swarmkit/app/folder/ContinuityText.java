@@ -83,10 +83,9 @@ public record ContinuityText(
     machine.hashes().forEach((name, hash) -> appendLine(text, "machine", name + " " + hash));
     record
         .lastBreak()
-        .ifPresent(
-            b ->
-                appendLine(
-                    text, "break", b.kind().word() + " " + b.sinceWallMillis() + " " + b.detail()));
+        .ifPresent(b ->
+            appendLine(
+                text, "break", b.kind().word() + " " + b.sinceWallMillis() + " " + b.detail()));
     return text + CRC_PREFIX + crc(text.toString()) + "\n";
   }
 

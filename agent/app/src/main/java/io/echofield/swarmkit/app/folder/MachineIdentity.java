@@ -49,17 +49,15 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
   /** Reads the identifiers of the machine whose file system is mounted at {@code root}. */
   static MachineIdentity read(Path root) {
     SortedMap<String, String> hashes = new TreeMap<>();
-    SOURCE_PATH_BY_NAME.forEach(
-        (name, source) -> {
-          String text = readIdentifier(root.resolve(source));
-          if (!text.isEmpty()) {
-            hashes.put(name, hash(name, text));
-          }
-        });
+    SOURCE_PATH_BY_NAME.forEach((name, source) -> {
+      String text = readIdentifier(root.resolve(source));
+      if (!text.isEmpty()) {
+        hashes.put(name, hash(name, text));
+      }
+    });
     readMacAddresses(root.resolve(NETWORK_CARDS_PATH))
-        .forEach(
-            (name, address) ->
-                hashes.put(NETWORK_CARD_PREFIX + name, hash(NETWORK_CARD_PREFIX, address)));
+        .forEach((name, address) ->
+            hashes.put(NETWORK_CARD_PREFIX + name, hash(NETWORK_CARD_PREFIX, address)));
     return new MachineIdentity(hashes);
   }
 

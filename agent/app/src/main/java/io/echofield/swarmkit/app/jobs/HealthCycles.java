@@ -104,12 +104,11 @@ final class HealthCycles {
   private synchronized SortedMap<String, Future<Findings>> launch(
       long deadlineNanos, BlockingQueue<String> ended) {
     SortedMap<String, Future<Findings>> callByCheck = new TreeMap<>();
-    checks.forEach(
-        (name, check) -> {
-          if (runningChecks.add(name)) {
-            callByCheck.put(name, launch(name, check, deadlineNanos, ended));
-          }
-        });
+    checks.forEach((name, check) -> {
+      if (runningChecks.add(name)) {
+        callByCheck.put(name, launch(name, check, deadlineNanos, ended));
+      }
+    });
     return callByCheck;
   }
 
@@ -153,10 +152,9 @@ final class HealthCycles {
       Optional<String> name,
       long startNanos,
       SortedMap<String, CheckResult> resultByCheck) {
-    name.ifPresent(
-        check ->
-            Optional.ofNullable(pending.remove(check))
-                .ifPresent(call -> resultByCheck.put(check, awaitResult(check, call, startNanos))));
+    name.ifPresent(check ->
+        Optional.ofNullable(pending.remove(check))
+            .ifPresent(call -> resultByCheck.put(check, awaitResult(check, call, startNanos))));
     return name.isPresent();
   }
 
@@ -204,12 +202,11 @@ final class HealthCycles {
             .flatMap(Optional::stream)
             .toList();
     boolean complete = runningChecks.isEmpty();
-    results.accept(
-        now -> {
-          long age = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-          long startMono = now.monoMillis() - age;
-          return new Event.CheckFinished(now, all, fresh, faults, late, startMono, complete);
-        });
+    results.accept(now -> {
+      long age = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+      long startMono = now.monoMillis() - age;
+      return new Event.CheckFinished(now, all, fresh, faults, late, startMono, complete);
+    });
   }
 
   private static Findings findings(Collection<CheckResult> resultByCheck) {

@@ -91,15 +91,14 @@ public final class RunningScripts {
   synchronized void stop(Job.RunAction job) {
     find(job)
         .filter(script -> !script.stopped)
-        .ifPresent(
-            script -> {
-              script.stopped = true;
-              if (script.runsAsRoot) {
-                Daemons.start("stop-script", () -> RootStop.requestStop(job, script.thread));
-              } else {
-                script.thread.interrupt();
-              }
-            });
+        .ifPresent(script -> {
+          script.stopped = true;
+          if (script.runsAsRoot) {
+            Daemons.start("stop-script", () -> RootStop.requestStop(job, script.thread));
+          } else {
+            script.thread.interrupt();
+          }
+        });
   }
 
   /**

@@ -70,29 +70,27 @@ final class TimedCalls implements Executor {
                   secondsSince(earlier.get()))));
     }
     FutureTask<T> task =
-        new FutureTask<>(
-            () -> {
-              try {
-                return call.call();
-              } catch (Exception | Error e) {
-                if (!isExpected(e)) {
-                  logDefect(name, e);
-                }
-                throw e;
-              } finally {
-                // Free the name before the future completes, so the waiting caller can start the
-                // next call.
-                startNanosByName.remove(name, now);
-              }
-            });
-    threads.execute(
-        () -> {
-          task.run();
-          startNanosByName.remove(name, now); // Covers a call that was cancelled before it started.
-          if (task.isCancelled()) {
-            LOG.info("call=\"{}\" state=ended-late after_s={}", name, secondsSince(now));
+        new FutureTask<>(() -> {
+          try {
+            return call.call();
+          } catch (Exception | Error e) {
+            if (!isExpected(e)) {
+              logDefect(name, e);
+            }
+            throw e;
+          } finally {
+            // Free the name before the future completes, so the waiting caller can start the
+            // next call.
+            startNanosByName.remove(name, now);
           }
         });
+    threads.execute(() -> {
+      task.run();
+      startNanosByName.remove(name, now); // Covers a call that was cancelled before it started.
+      if (task.isCancelled()) {
+        LOG.info("call=\"{}\" state=ended-late after_s={}", name, secondsSince(now));
+      }
+    });
     return task;
   }
 
@@ -103,9 +101,8 @@ final class TimedCalls implements Executor {
   private void logDefect(String name, Throwable defect) {
     String location =
         Stream.of(defect.getStackTrace())
-            .filter(
-                frame ->
-                    frame.getModuleName() == null || !frame.getModuleName().startsWith("java."))
+            .filter(frame ->
+                frame.getModuleName() == null || !frame.getModuleName().startsWith("java."))
             .findFirst()
             .map(Object::toString)
             .orElse("unknown");

@@ -99,10 +99,9 @@ public final class AddressWatch implements Feature {
       return current.isEmpty()
           ? Optional.empty()
           : detectChange(file, current, System.currentTimeMillis())
-              .map(
-                  lostAddress ->
-                      new AddressFields(
-                          Optional.of(new AddressFields.Change(lostAddress, current.get(0)))));
+              .map(lostAddress ->
+                  new AddressFields(
+                      Optional.of(new AddressFields.Change(lostAddress, current.get(0)))));
     } catch (IOException e) {
       return Optional.empty(); // The periodic check reports the error.
     }

@@ -37,9 +37,8 @@ final class BaseKey {
         .findFirst()
         .or(() -> wasBase ? ownPin : Optional.empty())
         .or(() -> base.flatMap(one -> known.pinsOf(one.author()).stream().findFirst()))
-        .or(
-            () ->
-                singleDistinctPin(pins(links.stream()).filter(pin -> !standbyPins.contains(pin))));
+        .or(() ->
+            singleDistinctPin(pins(links.stream()).filter(pin -> !standbyPins.contains(pin))));
   }
 
   private static Stream<String> pins(Stream<LinkSetting> links) {

@@ -109,13 +109,12 @@ public final class BrokerHost implements AutoCloseable {
                 folders.broker(),
                 settings.topicRoot(),
                 wanted.anonymous(),
-                certificate.map(
-                    key ->
-                        new TlsListener(
-                            wanted.tls().orElseThrow().host(),
-                            wanted.tls().orElseThrow().port(),
-                            key.keyStore(),
-                            key.password())),
+                certificate.map(key ->
+                    new TlsListener(
+                        wanted.tls().orElseThrow().host(),
+                        wanted.tls().orElseThrow().port(),
+                        key.keyStore(),
+                        key.password())),
                 wanted.insecure(),
                 access()),
             factory);
@@ -158,11 +157,8 @@ public final class BrokerHost implements AutoCloseable {
     }
     try {
       driver.addLink(links.localLink(endpoints.host(), endpoints.port()));
-      clients.forEach(
-          client ->
-              client
-                  .connect()
-                  .accept(LinkModule.connectableHost(endpoints.host()), endpoints.port()));
+      clients.forEach(client ->
+          client.connect().accept(LinkModule.connectableHost(endpoints.host()), endpoints.port()));
     } catch (RuntimeException e) {
       LOG.error("broker link=broken reason=\"{}\"", e.toString(), e);
     }

@@ -54,13 +54,12 @@ final class ConfiguredLinks {
       Map<LinkName, LinkStatus> states,
       long now) {
     return endpoints.stream()
-        .anyMatch(
-            endpoint ->
-                addresses.contains(endpoint.address())
-                    || matchesHostName(endpoint.address(), host, addresses)
-                    || (!pin.isEmpty()
-                        && endpoint.pin().equals(Optional.of(pin))
-                        && wasRecentlyUp(states.get(endpoint.name()), now)));
+        .anyMatch(endpoint ->
+            addresses.contains(endpoint.address())
+                || matchesHostName(endpoint.address(), host, addresses)
+                || (!pin.isEmpty()
+                    && endpoint.pin().equals(Optional.of(pin))
+                    && wasRecentlyUp(states.get(endpoint.name()), now)));
   }
 
   /** Compares names such as {@code mast-1.local} or {@code mast-1} without asking a name server. */

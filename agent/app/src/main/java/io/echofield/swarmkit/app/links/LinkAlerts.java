@@ -50,11 +50,10 @@ public final class LinkAlerts {
     List<String> faults = new ArrayList<>();
     for (Map.Entry<LinkName, Future<Optional<String>>> answer : answers.entrySet()) {
       awaitError(answer.getValue(), endNanos)
-          .ifPresent(
-              fault -> {
-                LOG.warn("notice topic={} link={} reason=\"{}\"", topic, answer.getKey(), fault);
-                faults.add("link " + answer.getKey() + ": " + fault);
-              });
+          .ifPresent(fault -> {
+            LOG.warn("notice topic={} link={} reason=\"{}\"", topic, answer.getKey(), fault);
+            faults.add("link " + answer.getKey() + ": " + fault);
+          });
     }
     if (answers.isEmpty()) {
       throw new RemedyException(

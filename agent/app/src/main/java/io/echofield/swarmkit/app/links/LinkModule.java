@@ -258,10 +258,9 @@ public final class LinkModule extends AbstractModule {
             .withDocuments(setting.documents());
     return setting
         .radio()
-        .map(
-            radio ->
-                plain.with(
-                    new Radio(radio.frameBytes(), radio.bytesPerSecond(), radio.bitsPerSecond())))
+        .map(radio ->
+            plain.with(
+                new Radio(radio.frameBytes(), radio.bytesPerSecond(), radio.bitsPerSecond())))
         .or(() -> setting.tariff().map(plain::with))
         .orElse(plain);
   }
@@ -278,12 +277,11 @@ public final class LinkModule extends AbstractModule {
             : pin(security).map(Tls::pinned);
     Security.Client client = security.client();
     Optional<Tls> withAlpn = tls.map(config -> client.alpn().map(config::withAlpn).orElse(config));
-    return withAlpn.map(
-        config ->
-            client
-                .certificate()
-                .map(file -> config.withClientCertificate(file, client.key().orElse(file)))
-                .orElse(config));
+    return withAlpn.map(config ->
+        client
+            .certificate()
+            .map(file -> config.withClientCertificate(file, client.key().orElse(file)))
+            .orElse(config));
   }
 
   static Optional<Bytes> pin(Security security) {
@@ -335,9 +333,8 @@ public final class LinkModule extends AbstractModule {
             settings.cell(),
             setting
                 .userName()
-                .map(
-                    user ->
-                        new HttpLinkSettings.Account(user, () -> password(setting.passwordFile()))),
+                .map(user ->
+                    new HttpLinkSettings.Account(user, () -> password(setting.passwordFile()))),
             tls(setting.security()),
             proxies,
             setting.tariff());

@@ -166,11 +166,10 @@ public final class NearbyBrokers implements AutoCloseable {
 
   private boolean hasNoPeers() {
     return driver
-        .query(
-            node ->
-                node.links().stream()
-                    .filter(link -> link.up() && !node.isRadio(link.name()))
-                    .allMatch(link -> link.peers().isEmpty()))
+        .query(node ->
+            node.links().stream()
+                .filter(link -> link.up() && !node.isRadio(link.name()))
+                .allMatch(link -> link.peers().isEmpty()))
         .join();
   }
 
@@ -207,12 +206,11 @@ public final class NearbyBrokers implements AutoCloseable {
     }
     closingLinks.values().removeIf(CompletableFuture::isDone);
     Set<LinkName> up = new HashSet<>();
-    states.forEach(
-        (name, status) -> {
-          if (status.found() && status.state() == LinkStatus.State.UP) {
-            up.add(name);
-          }
-        });
+    states.forEach((name, status) -> {
+      if (status.found() && status.state() == LinkStatus.State.UP) {
+        up.add(name);
+      }
+    });
     BrokerSelection.Step step = selection.poll(seen.values(), covered, up, LinkThread.monoMillis());
     step.linksToClose().forEach(this::closeLink);
     step.linksToOpen().forEach(this::openLink);
@@ -246,11 +244,10 @@ public final class NearbyBrokers implements AutoCloseable {
     if (candidate.isPresent()) {
       return candidate
           .filter(selection::isUnverified)
-          .map(
-              one ->
-                  row.apply(
-                      one.thirdParty() ? DiscoveryFields.NO_BEACON : DiscoveryFields.NO_ANSWER,
-                      one.link(endpoint)));
+          .map(one ->
+              row.apply(
+                  one.thirdParty() ? DiscoveryFields.NO_BEACON : DiscoveryFields.NO_ANSWER,
+                  one.link(endpoint)));
     }
     if (sighting.claim().isEmpty()) {
       String scheme = sighting.tls() ? "mqtts://" : "mqtt://";

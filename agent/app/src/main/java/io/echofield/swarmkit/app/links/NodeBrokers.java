@@ -58,10 +58,9 @@ public final class NodeBrokers implements MachineBrokers {
       return CompletableFuture.completedFuture(external(broker.get(), name));
     }
     String password = slot.agentPassword();
-    return embedded.thenApply(
-        address ->
-            MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
-                .withUser(BrokerAccess.AGENT_ACCOUNT, password::toCharArray));
+    return embedded.thenApply(address ->
+        MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
+            .withUser(BrokerAccess.AGENT_ACCOUNT, password::toCharArray));
   }
 
   @Override

@@ -144,12 +144,11 @@ public final class SensorSubscriptions implements AutoCloseable {
     }
 
     private void deliver(String topic, Bytes payload, boolean retained) {
-      stateBySource.forEach(
-          (source, state) -> {
-            if (source.topic().equals(topic)) {
-              state.onMessage(payload, retained);
-            }
-          });
+      stateBySource.forEach((source, state) -> {
+        if (source.topic().equals(topic)) {
+          state.onMessage(payload, retained);
+        }
+      });
     }
 
     @Override

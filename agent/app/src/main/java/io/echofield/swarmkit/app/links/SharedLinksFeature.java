@@ -134,9 +134,8 @@ public final class SharedLinksFeature implements Feature {
       TaskKey list = lists.get(index).key();
       client
           .query(node -> MemberAnswer.latestByMember(list, node))
-          .forEach(
-              (member, answer) ->
-                  knownAddresses.recordPins(member, AddressAnswer.of(answer).pins()));
+          .forEach((member, answer) ->
+              knownAddresses.recordPins(member, AddressAnswer.of(answer).pins()));
     }
     knownAddresses.applyLists(lists);
     currentList = newest;
@@ -163,10 +162,9 @@ public final class SharedLinksFeature implements Feature {
   private synchronized List<String> ownPins() {
     if (ownPins.isEmpty() && (serves("mqtts") || serves("https"))) {
       ownPins =
-          RefusalMapper.runForCall(
-                  () ->
-                      BrokerCertificate.loadOrCreate(new NodeFolders(settings.dataDir()).keys())
-                          .allPins())
+          RefusalMapper.runForCall(() ->
+                  BrokerCertificate.loadOrCreate(new NodeFolders(settings.dataDir()).keys())
+                      .allPins())
               .stream()
               .map(Bytes::base64Url)
               .toList();
@@ -242,10 +240,9 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private boolean awaitsAnswer(Optional<StoredRecord<SharedAddresses>> given) {
-    return client.query(
-        node ->
-            members(node, given, State.WAITING).stream()
-                .anyMatch(one -> Contact.viewIfReachable(node, one).isPresent()));
+    return client.query(node ->
+        members(node, given, State.WAITING).stream()
+            .anyMatch(one -> Contact.viewIfReachable(node, one).isPresent()));
   }
 
   /**
@@ -261,10 +258,8 @@ public final class SharedLinksFeature implements Feature {
     return node.roster().members().stream()
         .map(Member::author)
         .filter(member -> !member.equals(node.self()))
-        .filter(
-            member ->
-                answer
-                    == (answers.containsKey(member) ? answers.get(member).state() : State.WAITING))
+        .filter(member ->
+            answer == (answers.containsKey(member) ? answers.get(member).state() : State.WAITING))
         .toList();
   }
 
@@ -278,24 +273,20 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private Row state(Optional<StoredRecord<SharedAddresses>> given) {
-    return client.query(
-        node ->
-            Documents.of(CALL)
-                .with("urls", urls(given))
-                .with(
-                    "of_removed",
-                    urls(given).stream()
-                        .filter(
-                            url ->
-                                knownAddresses
-                                    .removedOwner(new StoredLink(url), node.roster())
-                                    .isPresent())
-                        .toList())
-                .with("keeping_earlier", rows(node, membersKeepingOldAddresses(node, given)))
-                .with("replace", given.filter(one -> one.value().replace()).isPresent())
-                .with("applied", rows(node, members(node, given, State.APPLIED)))
-                .with("refused", rows(node, members(node, given, State.REFUSED)))
-                .with("waiting_for", rows(node, members(node, given, State.WAITING))));
+    return client.query(node ->
+        Documents.of(CALL)
+            .with("urls", urls(given))
+            .with(
+                "of_removed",
+                urls(given).stream()
+                    .filter(url ->
+                        knownAddresses.removedOwner(new StoredLink(url), node.roster()).isPresent())
+                    .toList())
+            .with("keeping_earlier", rows(node, membersKeepingOldAddresses(node, given)))
+            .with("replace", given.filter(one -> one.value().replace()).isPresent())
+            .with("applied", rows(node, members(node, given, State.APPLIED)))
+            .with("refused", rows(node, members(node, given, State.REFUSED)))
+            .with("waiting_for", rows(node, members(node, given, State.WAITING))));
   }
 
   @Override

@@ -91,10 +91,8 @@ final class SpareLinks {
             .toList());
     // Keep a removed base's address: its key passes to its successor, whose answer may not have
     // arrived yet.
-    knownAddresses.drop(
-        url ->
-            isConfigured(url)
-                || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
+    knownAddresses.drop(url ->
+        isConfigured(url) || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
     return Stream.concat(valid.stream(), knownAddresses.keptUrls().stream()).distinct().toList();
   }
 
@@ -117,11 +115,10 @@ final class SpareLinks {
   boolean suspendUnneeded(List<String> ownPins) throws AgentException {
     List<LinkSetting> orphans =
         driver
-            .query(
-                node ->
-                    configuredByAddress.values().stream()
-                        .filter(link -> leadsToRemoved(node, link, ownPins))
-                        .toList())
+            .query(node ->
+                configuredByAddress.values().stream()
+                    .filter(link -> leadsToRemoved(node, link, ownPins))
+                    .toList())
             .join();
     for (LinkSetting link : configuredByAddress.values()) {
       boolean unneeded =
@@ -141,12 +138,11 @@ final class SpareLinks {
     List<String> removed = removedNames(node);
     return !removed.isEmpty()
         && pinOf(link)
-            .filter(
-                pin ->
-                    removed.contains(link.name().text())
-                        || ownPins.contains(pin)
-                        || node.roster().revoked().keySet().stream()
-                            .anyMatch(member -> knownAddresses.pinsOf(member).contains(pin)))
+            .filter(pin ->
+                removed.contains(link.name().text())
+                    || ownPins.contains(pin)
+                    || node.roster().revoked().keySet().stream()
+                        .anyMatch(member -> knownAddresses.pinsOf(member).contains(pin)))
             .isPresent();
   }
 
@@ -171,11 +167,10 @@ final class SpareLinks {
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     boolean cutOff =
         driver
-            .query(
-                node -> {
-                  contact.update(node, now);
-                  return contact.isCutOff();
-                })
+            .query(node -> {
+              contact.update(node, now);
+              return contact.isCutOff();
+            })
             .join();
     List<String> wanted = urls.stream().filter(url -> cutOff && !isConfigured(url)).toList();
     for (String url : List.copyOf(linkNameByUrl.keySet())) {
@@ -224,9 +219,8 @@ final class SpareLinks {
     LinkName name =
         IntStream.iterate(1, number -> number + 1)
             .mapToObj(OwnLinks::shared)
-            .filter(
-                free ->
-                    !linkNameByUrl.containsValue(free) && !LinkNames.all(settings).contains(free))
+            .filter(free ->
+                !linkNameByUrl.containsValue(free) && !LinkNames.all(settings).contains(free))
             .findFirst()
             .orElseThrow();
     LinkSetting setting =
@@ -238,10 +232,9 @@ final class SpareLinks {
 
   private static boolean reachesOperator(SwarmNode node, LinkName link) {
     return node.roster().members().stream()
-        .anyMatch(
-            member ->
-                member.hasCapability(Capability.OPERATOR)
-                    && node.hopTo(member.author(), link::equals).isPresent());
+        .anyMatch(member ->
+            member.hasCapability(Capability.OPERATOR)
+                && node.hopTo(member.author(), link::equals).isPresent());
   }
 
   /**

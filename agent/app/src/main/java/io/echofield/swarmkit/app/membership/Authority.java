@@ -101,14 +101,13 @@ public final class Authority {
     requireMember();
     return identity
         .authority(keysFolder)
-        .orElseThrow(
-            () ->
-                new AgentException(
-                    Exit.DENIED,
-                    "this node cannot change the swarm's members",
-                    "run the command on "
-                        + keyHolderNames()
-                        + "; if that node is lost: echofield swarm recover FILE"));
+        .orElseThrow(() ->
+            new AgentException(
+                Exit.DENIED,
+                "this node cannot change the swarm's members",
+                "run the command on "
+                    + keyHolderNames()
+                    + "; if that node is lost: echofield swarm recover FILE"));
   }
 
   private String keyHolderNames() {
@@ -163,11 +162,10 @@ public final class Authority {
   /** Whether this key belongs to an operator that was removed. */
   boolean wasOperator(Author author) {
     return driver
-        .query(
-            node ->
-                node.roster()
-                    .formerMember(author)
-                    .filter(one -> one.hasCapability(Capability.OPERATOR)))
+        .query(node ->
+            node.roster()
+                .formerMember(author)
+                .filter(one -> one.hasCapability(Capability.OPERATOR)))
         .join()
         .isPresent();
   }
@@ -218,10 +216,8 @@ public final class Authority {
     List<Capability> capabilities =
         existing
             .map(Member::capabilities)
-            .filter(
-                current ->
-                    current.containsAll(minimumCapabilities)
-                        && !minimumCapabilities.equals(OPERATOR))
+            .filter(current ->
+                current.containsAll(minimumCapabilities) && !minimumCapabilities.equals(OPERATOR))
             .orElse(minimumCapabilities);
     // The latest roster item determines which holder of the authority key is the swarm's base node.
     boolean takesOver =
@@ -237,13 +233,12 @@ public final class Authority {
     RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);
     // A node that lacks the newest key cannot pass it on.
     long unused =
-        changeRoster(
-            node ->
-                new RosterChange(
-                    List.of(item),
-                    List.of(),
-                    Optional.empty(),
-                    node.roster().keyVersion() > identity.keys().keyVersion()));
+        changeRoster(node ->
+            new RosterChange(
+                List.of(item),
+                List.of(),
+                Optional.empty(),
+                node.roster().keyVersion() > identity.keys().keyVersion()));
   }
 
   /**
@@ -253,12 +248,11 @@ public final class Authority {
    * @return the version of the roster
    */
   public long remove(Author author, boolean lost) throws AgentException, KeyException {
-    return changeRoster(
-        node ->
-            RosterChange.remove(
-                lost
-                    ? RemovalCut.openEnded(node.ledger(), author)
-                    : RemovalCut.atCurrentEntries(node.ledger(), author)));
+    return changeRoster(node ->
+        RosterChange.remove(
+            lost
+                ? RemovalCut.openEnded(node.ledger(), author)
+                : RemovalCut.atCurrentEntries(node.ledger(), author)));
   }
 
   /** Changes the swarm's key and returns the new version of the roster. */
@@ -272,11 +266,10 @@ public final class Authority {
    * @param check a precondition that runs on the driver thread before the roster changes; may throw
    */
   public long encrypt(Consumer<SwarmNode> check) throws AgentException, KeyException {
-    return changeRoster(
-        node -> {
-          check.accept(node);
-          return RosterChange.encryption();
-        });
+    return changeRoster(node -> {
+      check.accept(node);
+      return RosterChange.encryption();
+    });
   }
 
   /**

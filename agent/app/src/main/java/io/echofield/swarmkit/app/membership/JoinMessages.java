@@ -62,13 +62,10 @@ public final class JoinMessages {
         .open(Purpose.REQUEST, request.nonce(), invitation.id(), request.sealed())
         .map(EnrolWire::decodeJoinDetails)
         .flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()))
-        .filter(
-            wish ->
-                new Ed25519Verifier()
-                    .verify(
-                        wish.publicKey(),
-                        signedBytes(invitation, wish.publicKey()),
-                        wish.signature()));
+        .filter(wish ->
+            new Ed25519Verifier()
+                .verify(
+                    wish.publicKey(), signedBytes(invitation, wish.publicKey()), wish.signature()));
   }
 
   /**

@@ -160,18 +160,17 @@ public final class NearbyFeature implements Feature {
     List<NearbyFields.Unreachable> logged = unreachable;
     Neighbours.Step step =
         driver
-            .query(
-                node -> {
-                  discoveredNames =
-                      neighbours.announcedMembers().stream()
-                          .map(node::nameOf)
-                          .sorted(NaturalOrder.NAMES)
-                          .toList();
-                  Neighbours.Step next = neighbours.poll(node, broker != 0, now);
-                  idle = neighbours.isIdle(now);
-                  unreachable = neighbours.unreachable(node, now);
-                  return next;
-                })
+            .query(node -> {
+              discoveredNames =
+                  neighbours.announcedMembers().stream()
+                      .map(node::nameOf)
+                      .sorted(NaturalOrder.NAMES)
+                      .toList();
+              Neighbours.Step next = neighbours.poll(node, broker != 0, now);
+              idle = neighbours.isIdle(now);
+              unreachable = neighbours.unreachable(node, now);
+              return next;
+            })
             .join();
     for (NearbyFields.Unreachable one : unreachable) {
       if (!logged.contains(one)) {
@@ -189,11 +188,10 @@ public final class NearbyFeature implements Feature {
     }
     Optional<HubAnnouncement> announcement = neighbourLinks.apply(step, broker);
     if (announcements.pollDue(announcement, now)) {
-      network.send(
-          from ->
-              announcement
-                  .get()
-                  .toSignedDatagram(identity.signer(), identity.swarm().swarmId(), bytes(from)));
+      network.send(from ->
+          announcement
+              .get()
+              .toSignedDatagram(identity.signer(), identity.swarm().swarmId(), bytes(from)));
     }
 
     if (!step.carriedMembers().equals(carriedMembers)) {
@@ -218,18 +216,16 @@ public final class NearbyFeature implements Feature {
   private boolean onDatagram(Broadcasts.Datagram datagram, Neighbours neighbours) {
     Optional<HubAnnouncement> announcement =
         HubAnnouncement.read(datagram.content())
-            .filter(
-                read ->
-                    !read.member().equals(identity.signer().author())
-                        && datagramLimiter.tryAcquire(1, monoMillis()));
+            .filter(read ->
+                !read.member().equals(identity.signer().author())
+                    && datagramLimiter.tryAcquire(1, monoMillis()));
     SwarmId swarm = identity.swarm().swarmId();
     boolean valid =
         announcement
             .flatMap(read -> driver.query(node -> node.roster().member(read.member())).join())
-            .filter(
-                member ->
-                    HubAnnouncement.isSigned(
-                        datagram.content(), member.publicKey(), swarm, bytes(datagram.from())))
+            .filter(member ->
+                HubAnnouncement.isSigned(
+                    datagram.content(), member.publicKey(), swarm, bytes(datagram.from())))
             .isPresent();
     Neighbours.HubAddress place =
         new Neighbours.HubAddress(datagram.network(), datagram.from().getHostAddress());

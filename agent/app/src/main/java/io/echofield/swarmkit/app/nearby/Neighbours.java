@@ -196,12 +196,11 @@ public final class Neighbours {
     return hubs.values().stream()
         .filter(hub -> hub.lastFailureMillis.isPresent())
         .filter(hub -> nowMillis - hub.lastFailureMillis.getAsLong() < FAILURE_SHOWN_MILLIS)
-        .map(
-            hub ->
-                new NearbyFields.Unreachable(
-                    node.nameOf(hub.member()),
-                    hub.lastSeenByAddress.firstKey().host(),
-                    hub.announcement.port()))
+        .map(hub ->
+            new NearbyFields.Unreachable(
+                node.nameOf(hub.member()),
+                hub.lastSeenByAddress.firstKey().host(),
+                hub.announcement.port()))
         .toList();
   }
 
@@ -257,10 +256,9 @@ public final class Neighbours {
    */
   private Optional<LinkName> updateHub(Hub hub, SwarmNode node, long now) {
     Optional<Connection> up =
-        hub.connection.filter(
-            connection ->
-                node.links().stream()
-                    .anyMatch(link -> link.up() && link.name().equals(connection.link())));
+        hub.connection.filter(connection ->
+            node.links().stream()
+                .anyMatch(link -> link.up() && link.name().equals(connection.link())));
     if (up.isPresent()) {
       hub.lastUpMillis = now;
       hub.failures = 0;
@@ -362,12 +360,9 @@ public final class Neighbours {
 
   private static boolean lacksOtherRoute(Hub hub, SwarmNode node, long now) {
     return hub.connection
-        .map(
-            connection ->
-                node.hopTo(
-                        hub.member(),
-                        link -> !link.equals(connection.link()) && !node.isRadio(link))
-                    .isEmpty())
+        .map(connection ->
+            node.hopTo(hub.member(), link -> !link.equals(connection.link()) && !node.isRadio(link))
+                .isEmpty())
         .orElse(now - hub.lastReachedMillis >= CONNECT_TIMEOUT_MILLIS);
   }
 

@@ -31,12 +31,11 @@ final class CheckModule implements Module {
     Set<String> named =
         settings.checks().named().stream().map(NamedCheck::name).collect(Collectors.toSet());
     LocalChecks.configured(settings.dataDir(), settings, Optional.of(sensors))
-        .forEach(
-            (name, check) -> {
-              Provider<HealthCheck> hooked =
-                  () -> named.contains(name) ? applyHooks(name, check, hooks.get()) : check;
-              checks.addBinding(name).toProvider(hooked);
-            });
+        .forEach((name, check) -> {
+          Provider<HealthCheck> hooked =
+              () -> named.contains(name) ? applyHooks(name, check, hooks.get()) : check;
+          checks.addBinding(name).toProvider(hooked);
+        });
   }
 
   private static HealthCheck applyHooks(String name, HealthCheck check, Set<ExecutionHook> hooks) {

@@ -215,10 +215,9 @@ public final class CoreModule extends AbstractModule {
                   new SecureRandom(),
                   Optional.of(profile)),
               // The saved state of automatically discovered links is discarded at each start.
-              restored.withLinks(
-                  link ->
-                      settings.links().contains(link)
-                          || !link.text().startsWith(BrokerSelection.PREFIX)),
+              restored.withLinks(link ->
+                  settings.links().contains(link)
+                      || !link.text().startsWith(BrokerSelection.PREFIX)),
               found);
       keys.initialise(node.roster());
       return node;

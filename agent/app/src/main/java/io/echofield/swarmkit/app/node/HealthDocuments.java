@@ -31,10 +31,9 @@ final class HealthDocuments implements HealthText {
   public Bytes renderRelayed(RelayedNode relayed) {
     return relayed
         .report()
-        .map(
-            health ->
-                HealthJson.reportVia(
-                    self, relayed.node(), health, relayed.session(), relayed.version()))
+        .map(health ->
+            HealthJson.reportVia(
+                self, relayed.node(), health, relayed.session(), relayed.version()))
         .orElseGet(() -> HealthJson.offlineVia(self, relayed.node(), relayed.wallMillis()));
   }
 }

@@ -69,9 +69,8 @@ final class MachineFacts {
             .orElse("")
             .lines()
             .filter(line -> line.startsWith(NAME_KEY))
-            .map(
-                line ->
-                    line.substring(NAME_KEY.length()).strip().replaceAll("^[\"']|[\"']$|\\\\", ""))
+            .map(line ->
+                line.substring(NAME_KEY.length()).strip().replaceAll("^[\"']|[\"']$|\\\\", ""))
             .findFirst()
             .orElse(System.getProperty("os.name"));
     return Utf8.clip(Texts.withoutControls(name), SYSTEM_BYTES_MAX)

@@ -49,13 +49,12 @@ final class NodeCarryKeys implements CarryKeys {
 
   private KeyChain chain() {
     return new NodeClient(node.driver())
-        .query(
-            core -> {
-              if (core.roster().revision() != rosterRevision) {
-                rosterRevision = core.roster().revision();
-                chain = Optional.of(node.identity().keyChain(core.roster()));
-              }
-              return chain.orElseThrow();
-            });
+        .query(core -> {
+          if (core.roster().revision() != rosterRevision) {
+            rosterRevision = core.roster().revision();
+            chain = Optional.of(node.identity().keyChain(core.roster()));
+          }
+          return chain.orElseThrow();
+        });
   }
 }

@@ -67,19 +67,17 @@ final class NodeComposition {
     modules.add(new StoreModule(true));
     modules.add(links);
     modules.add(new CheckModule(settings, jobs.sensors()));
-    modules.add(
-        binder ->
-            MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
-                .addBinding("data folder")
-                .to(DataFolderCheck.class)
-                .asEagerSingleton());
+    modules.add(binder ->
+        MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
+            .addBinding("data folder")
+            .to(DataFolderCheck.class)
+            .asEagerSingleton());
     modules.add(new RemedyModule(settings, machineState));
-    modules.add(
-        binder -> {
-          OptionalBinder<BrokerFactory> own =
-              OptionalBinder.newOptionalBinder(binder, BrokerFactory.class);
-          brokers.ifPresent(factory -> own.setDefault().toInstance(factory));
-        });
+    modules.add(binder -> {
+      OptionalBinder<BrokerFactory> own =
+          OptionalBinder.newOptionalBinder(binder, BrokerFactory.class);
+      brokers.ifPresent(factory -> own.setDefault().toInstance(factory));
+    });
     modules.add(features);
     return new NodeComposition(links, machineState, injector(stage, settings, identity, modules));
   }
@@ -97,14 +95,13 @@ final class NodeComposition {
       Stage stage, Settings settings, Identity identity, List<Module> modules) {
     List<Module> all = new ArrayList<>(modules);
     all.add(new CoreModule());
-    all.add(
-        binder -> {
-          binder.requireExplicitBindings();
-          binder.requireExactBindingAnnotations();
-          binder.disableCircularProxies();
-          binder.bind(Settings.class).toInstance(settings);
-          binder.bind(Identity.class).toInstance(identity);
-        });
+    all.add(binder -> {
+      binder.requireExplicitBindings();
+      binder.requireExactBindingAnnotations();
+      binder.disableCircularProxies();
+      binder.bind(Settings.class).toInstance(settings);
+      binder.bind(Identity.class).toInstance(identity);
+    });
     return Guice.createInjector(stage, all);
   }
 }

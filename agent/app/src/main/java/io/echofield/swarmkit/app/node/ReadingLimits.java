@@ -39,15 +39,14 @@ public final class ReadingLimits {
     List<ReadingScale> scales = new ArrayList<>();
     Map<String, Limit> limits = ofHost(checks);
     limits.remove("load1"); // Its limits are for each CPU.
-    limits.forEach(
-        (name, limit) -> {
-          boolean isLow = BAD_WHEN_LOW.contains(name);
-          List<ReadingScale.Limit> both =
-              List.of(
-                  new ReadingScale.Limit(HealthState.DEGRADED, isLow, limit.degradedMilli()),
-                  new ReadingScale.Limit(HealthState.CRITICAL, isLow, limit.criticalMilli()));
-          scales.add(new ReadingScale(name, false, Optional.empty(), both));
-        });
+    limits.forEach((name, limit) -> {
+      boolean isLow = BAD_WHEN_LOW.contains(name);
+      List<ReadingScale.Limit> both =
+          List.of(
+              new ReadingScale.Limit(HealthState.DEGRADED, isLow, limit.degradedMilli()),
+              new ReadingScale.Limit(HealthState.CRITICAL, isLow, limit.criticalMilli()));
+      scales.add(new ReadingScale(name, false, Optional.empty(), both));
+    });
     for (NamedCheck check : checks.named()) {
       if (check.subject() instanceof MqttSensor sensor) {
         List<ReadingScale.Limit> all =

@@ -253,21 +253,18 @@ final class RemedyModule extends AbstractModule {
     boolean restarts = action.handler().equals(RestartHandler.NAME);
     return Optional.ofNullable(
             isScript ? scriptHandler(job, output) : handlers.get(action.handler()))
-        .map(
-            candidate ->
-                candidate instanceof NotifyHandler notify
-                    ? notify.forAction(action.name().text())
-                    : candidate)
-        .map(
-            candidate ->
-                candidate instanceof RestartHandler restart
-                    ? restart.withReporter(output::setText)
-                    : candidate)
+        .map(candidate ->
+            candidate instanceof NotifyHandler notify
+                ? notify.forAction(action.name().text())
+                : candidate)
+        .map(candidate ->
+            candidate instanceof RestartHandler restart
+                ? restart.withReporter(output::setText)
+                : candidate)
         .map(candidate -> candidate instanceof CollectDiagnosticsHandler ? diagnostics : candidate)
         .map(local -> rootActions.handler(action, job, local))
-        .map(
-            handler ->
-                action.handler().equals(PowerHandler.REBOOT) ? withRebootHold(handler) : handler)
+        .map(handler ->
+            action.handler().equals(PowerHandler.REBOOT) ? withRebootHold(handler) : handler)
         .map(handler -> applyHooks(action, job, handler, hooks))
         .map(handler -> restarts ? new DiagnosedHandler(handler, diagnostics) : handler)
         .map(handler -> output.wrap(handler, restarts));

@@ -128,13 +128,12 @@ final class SettingsReloader {
     Set<String> own = baseInjector.getInstance(key).keySet();
     initialInjector
         .getInstance(key)
-        .forEach(
-            (name, part) -> {
-              if (!own.contains(name)) {
-                // Bind a provider, since Guice would inject the members of an instance again.
-                Provider<T> same = () -> part;
-                mapBinder.addBinding(name).toProvider(same);
-              }
-            });
+        .forEach((name, part) -> {
+          if (!own.contains(name)) {
+            // Bind a provider, since Guice would inject the members of an instance again.
+            Provider<T> same = () -> part;
+            mapBinder.addBinding(name).toProvider(same);
+          }
+        });
   }
 }

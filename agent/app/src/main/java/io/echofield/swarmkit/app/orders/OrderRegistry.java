@@ -60,10 +60,8 @@ public final class OrderRegistry implements Supplier<Orders> {
             .read(file -> otherActions.stream().anyMatch(action -> clashes(action, file)));
     List<Action> actions = new ArrayList<>(setting.actions());
     Orders local = new Orders(false, found.scripts(), found.faults());
-    actions.removeIf(
-        action ->
-            action.handler().equals(Orders.SCRIPT)
-                && isNameTaken(action.name(), local, otherActions));
+    actions.removeIf(action ->
+        action.handler().equals(Orders.SCRIPT) && isNameTaken(action.name(), local, otherActions));
     actions.addAll(found.scripts());
     return new Orders(setting.accepted(), actions, found.faults());
   }
@@ -110,12 +108,11 @@ public final class OrderRegistry implements Supplier<Orders> {
   public static List<Reason> problems(Orders orders) {
     return orders.errorByScript().values().stream()
         .limit(1)
-        .map(
-            fault ->
-                ProblemCode.SCRIPT_NOT_RUN
-                    .reason()
-                    .with("count", orders.errorByScript().size())
-                    .with("cause", fault))
+        .map(fault ->
+            ProblemCode.SCRIPT_NOT_RUN
+                .reason()
+                .with("count", orders.errorByScript().size())
+                .with("cause", fault))
         .toList();
   }
 

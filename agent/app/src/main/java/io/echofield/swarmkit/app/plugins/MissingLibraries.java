@@ -63,15 +63,13 @@ public final class MissingLibraries {
       }
     }
     List<String> found = new ArrayList<>();
-    classesByPlugin.forEach(
-        (jar, classes) ->
-            missingClassByLibrary(classes, installed, loader)
-                .forEach(
-                    (library, file) ->
-                        found.add(
-                            Texts.format(
-                                "the plugin %s needs %s: this version lacks the class %s",
-                                jar, library, file.replace(CLASS, "").replace('/', '.')))));
+    classesByPlugin.forEach((jar, classes) ->
+        missingClassByLibrary(classes, installed, loader)
+            .forEach((library, file) ->
+                found.add(
+                    Texts.format(
+                        "the plugin %s needs %s: this version lacks the class %s",
+                        jar, library, file.replace(CLASS, "").replace('/', '.')))));
     return found;
   }
 
@@ -89,12 +87,11 @@ public final class MissingLibraries {
             .filter(seen::add)
             .forEach(unread::add);
       } else {
-        LIBRARY_BY_PACKAGE.forEach(
-            (prefix, library) -> {
-              if (file.replace('/', '.').startsWith(prefix) && loader.getResource(file) == null) {
-                missing.putIfAbsent(library, file);
-              }
-            });
+        LIBRARY_BY_PACKAGE.forEach((prefix, library) -> {
+          if (file.replace('/', '.').startsWith(prefix) && loader.getResource(file) == null) {
+            missing.putIfAbsent(library, file);
+          }
+        });
       }
     }
     return missing;

@@ -231,11 +231,10 @@ public final class Plugins {
                     modules(Stream.concat(compatible.stream(), Stream.of(next)).toList()));
                 return next;
               })
-          .ifPresent(
-              next -> {
-                compatible.add(next);
-                plugin.actions().forEach(action -> names.add(action.name()));
-              });
+          .ifPresent(next -> {
+            compatible.add(next);
+            plugin.actions().forEach(action -> names.add(action.name()));
+          });
     }
     return compatible;
   }

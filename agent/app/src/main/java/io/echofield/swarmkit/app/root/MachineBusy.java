@@ -170,10 +170,8 @@ public final class MachineBusy implements SafetyGate.Machine {
     return MountTable.current(root.resolve("proc"))
         .mountOf(file.toRealPath())
         .map(mount -> mount.device().split(":", 2))
-        .map(
-            numbers ->
-                Texts.format(
-                    " %02x:%02x", Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1])))
+        .map(numbers ->
+            Texts.format(" %02x:%02x", Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1])))
         .orElse("");
   }
 

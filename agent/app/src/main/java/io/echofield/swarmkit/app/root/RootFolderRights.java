@@ -101,10 +101,9 @@ public final class RootFolderRights implements FolderRights {
     return settings.get(TransferModule.FILES).stream()
             .anyMatch(Path.of(folder).normalize()::startsWith)
         || settings.get(CollectModule.SOURCES).stream()
-            .anyMatch(
-                source ->
-                    source instanceof FolderSetting files
-                        && files.deletion().isPresent()
-                        && files.folder().equals(folder));
+            .anyMatch(source ->
+                source instanceof FolderSetting files
+                    && files.deletion().isPresent()
+                    && files.folder().equals(folder));
   }
 }

@@ -138,9 +138,8 @@ public final class RootProcess {
       boolean allowed =
           !request.parallel()
               || settings().features().get(SchedulesModule.SCHEDULES).stream()
-                  .anyMatch(
-                      schedule ->
-                          schedule.parallel() && schedule.action().equals(request.action()));
+                  .anyMatch(schedule ->
+                      schedule.parallel() && schedule.action().equals(request.action()));
       return allowed
           ? new Decoded.Accepted<>(request)
           : new Decoded.Rejected<>(

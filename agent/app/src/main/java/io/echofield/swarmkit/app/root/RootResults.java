@@ -188,18 +188,17 @@ public final class RootResults {
     String action = title.substring(end + 1);
     return Attempt.read(title.substring(0, Math.max(0, end)))
         .filter(attempt -> ActionName.isLegal(action))
-        .map(
-            attempt ->
-                new Job.RunAction(
-                    attempt.task(),
-                    attempt.gen(),
-                    attempt.term(),
-                    new ActionName(action),
-                    new TreeMap<>(),
-                    false,
-                    !lane.equals("action"),
-                    true,
-                    lane.startsWith("parallel-")));
+        .map(attempt ->
+            new Job.RunAction(
+                attempt.task(),
+                attempt.gen(),
+                attempt.term(),
+                new ActionName(action),
+                new TreeMap<>(),
+                false,
+                !lane.equals("action"),
+                true,
+                lane.startsWith("parallel-")));
   }
 
   /**

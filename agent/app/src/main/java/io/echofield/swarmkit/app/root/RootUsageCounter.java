@@ -118,10 +118,9 @@ public final class RootUsageCounter {
       List<Long> uses, List<Allowance> limits, long millis) {
     // A clock without a battery jumps back, so an earlier use may appear to be in the future.
     return limits.stream()
-        .filter(
-            limit ->
-                uses.stream().filter(use -> Math.abs(millis - use) < limit.millis()).count()
-                    >= limit.times())
+        .filter(limit ->
+            uses.stream().filter(use -> Math.abs(millis - use) < limit.millis()).count()
+                >= limit.times())
         .findFirst();
   }
 

@@ -171,9 +171,8 @@ final class AlertSettingReader {
     String method = key.equals(Destination.MAIL) ? key : "";
     return destination
         .parse(key, text -> Decoding.map(CommandLine.parse(text), line -> text))
-        .map(
-            command ->
-                List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
+        .map(command ->
+            List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
   }
 
   private Optional<List<Destination>> webhook(Section destination) {
@@ -191,11 +190,10 @@ final class AlertSettingReader {
           destination.origin(),
           destination.name("template") + ": a GET request has no body; write method: POST");
     }
-    return addresses.map(
-        some ->
-            some.stream()
-                .map(to -> new Destination(Kind.URL, to.address(), method, headers, template))
-                .toList());
+    return addresses.map(some ->
+        some.stream()
+            .map(to -> new Destination(Kind.URL, to.address(), method, headers, template))
+            .toList());
   }
 
   private Decoded<List<Destination>> webAddress(String text, boolean strict) {

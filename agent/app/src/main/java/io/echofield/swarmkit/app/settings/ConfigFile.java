@@ -88,9 +88,8 @@ public record ConfigFile(String label, Path path) {
       notices.add(label + ": the file is empty, using defaults; restore it if it had settings");
     }
     return text.flatMap(yaml -> YamlReader.read(label, yaml, faults))
-        .map(
-            content ->
-                FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults));
+        .map(content ->
+            FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults));
   }
 
   private Optional<String> readText(Faults faults) {

@@ -142,15 +142,14 @@ public record ConsentFile(Path path, boolean rootOwned) {
     }
     SortedMap<String, SourcedValue<String>> labels = labels(configLayer);
     labels(stored)
-        .forEach(
-            (name, label) -> {
-              if (labels.size() < Bounds.LABELS_MAX || labels.containsKey(name)) {
-                labels.put(name, label);
-                configLayer.put(SettingKey.LABELS, labels, label.origin());
-              } else {
-                notices.add(label.origin().text() + ": ignored, there are too many labels");
-              }
-            });
+        .forEach((name, label) -> {
+          if (labels.size() < Bounds.LABELS_MAX || labels.containsKey(name)) {
+            labels.put(name, label);
+            configLayer.put(SettingKey.LABELS, labels, label.origin());
+          } else {
+            notices.add(label.origin().text() + ": ignored, there are too many labels");
+          }
+        });
   }
 
   /**
@@ -231,13 +230,13 @@ public record ConsentFile(Path path, boolean rootOwned) {
   private static String text(Content content) {
     Consent consent = content.consent();
     return """
-        # What this machine accepts from operators, and its labels, beside its configuration file.
-        # Show and change them with: echofield config accept
-        accept:
-          orders: %s
-          scripts: %s
-        %s%s%s%slabels: {%s}
-        """
+    # What this machine accepts from operators, and its labels, beside its configuration file.
+    # Show and change them with: echofield config accept
+    accept:
+      orders: %s
+      scripts: %s
+    %s%s%s%slabels: {%s}
+    """
         .formatted(
             consent.grants().contains("orders"),
             consent.grants().contains("scripts"),
@@ -250,11 +249,8 @@ public record ConsentFile(Path path, boolean rootOwned) {
                 .map(kind -> "  " + kind.word() + ": " + yamlList(consent.items(kind)) + "\n")
                 .collect(Collectors.joining()),
             content.labels().entrySet().stream()
-                .map(
-                    label ->
-                        Texts.yamlQuoted(label.getKey())
-                            + ": "
-                            + Texts.yamlQuoted(label.getValue()))
+                .map(label ->
+                    Texts.yamlQuoted(label.getKey()) + ": " + Texts.yamlQuoted(label.getValue()))
                 .collect(Collectors.joining(", ")));
   }
 

@@ -43,9 +43,8 @@ public final class EffectivePresence implements Supplier<Availability> {
       return written;
     }
     return settings.features().get(CollectModule.SOURCES).stream()
-        .flatMap(
-            source ->
-                source.maxWait().map(wait -> wait + source.expectMillis().orElse(0L)).stream())
+        .flatMap(source ->
+            source.maxWait().map(wait -> wait + source.expectMillis().orElse(0L)).stream())
         .min(Long::compare)
         .map(Availability::absentUpTo)
         .orElse(written);

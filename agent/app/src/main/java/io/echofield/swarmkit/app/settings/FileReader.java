@@ -149,11 +149,10 @@ final class FileReader {
 
   private void rejectUnsupportedKeys() {
     section("broker")
-        .ifPresent(
-            broker -> {
-              broker.rejectUnless("websocket_port", "0");
-              broker.rejectUnsupported("tls");
-            });
+        .ifPresent(broker -> {
+          broker.rejectUnless("websocket_port", "0");
+          broker.rejectUnsupported("tls");
+        });
     section("discovery").ifPresent(discovery -> discovery.rejectUnless("any_broker", "false"));
   }
 

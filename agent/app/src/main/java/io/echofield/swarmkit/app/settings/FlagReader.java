@@ -126,11 +126,10 @@ public final class FlagReader {
     flags
         .last(flag)
         .flatMap(text -> read(flag, text, read))
-        .ifPresent(
-            address -> {
-              layer.put(bind, address.host(), originOf(flag));
-              layer.put(port, address.port(), originOf(flag));
-            });
+        .ifPresent(address -> {
+          layer.put(bind, address.host(), originOf(flag));
+          layer.put(port, address.port(), originOf(flag));
+        });
   }
 
   private <T> Optional<T> read(Flag flag, String text, Function<String, Decoded<T>> read) {

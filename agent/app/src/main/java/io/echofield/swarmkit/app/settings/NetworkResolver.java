@@ -59,12 +59,11 @@ final class NetworkResolver {
     if (hub.insecure()) {
       hub.address()
           .filter(at -> !HostPort.isLoopback(at.host()))
-          .ifPresent(
-              at ->
-                  choices.warnings.add(
-                      "the hub listens on "
-                          + at.text()
-                          + " without TLS: everybody on that network can read messages"));
+          .ifPresent(at ->
+              choices.warnings.add(
+                  "the hub listens on "
+                      + at.text()
+                      + " without TLS: everybody on that network can read messages"));
     }
     return hub;
   }
@@ -147,12 +146,11 @@ final class NetworkResolver {
   private static Optional<String> budgetWarning(LinkSetting link) {
     return link.tariff()
         .filter(tariff -> tariff.hasBudget() && tariff.monthBytesMax() < Tariff.ALIVE_MONTH_BYTES)
-        .map(
-            tariff ->
-                ("the link %s has a budget of %s and needs about %s to stay alive, so it will"
-                        + " exceed the budget; raise it, or write metered: true for no limit")
-                    .formatted(
-                        link.name(), tariff.text(), new Tariff(Tariff.ALIVE_MONTH_BYTES).text()));
+        .map(tariff ->
+            ("the link %s has a budget of %s and needs about %s to stay alive, so it will"
+                    + " exceed the budget; raise it, or write metered: true for no limit")
+                .formatted(
+                    link.name(), tariff.text(), new Tariff(Tariff.ALIVE_MONTH_BYTES).text()));
   }
 
   private static String text(LinkSetting link) {

@@ -57,20 +57,16 @@ final class RemediationResolver {
             choices.listFromFile(SettingKey.ACTIONS).stream(),
             choices.listFromFile(SettingKey.RULE_ACTIONS).stream())
         .forEach(action -> actions.put(action.value().name(), action));
-    actions.forEach(
-        (name, action) ->
-            choices.recordValue(
-                "remediation.actions." + name,
-                SettingsResolver.text(action.value()),
-                action.origin()));
+    actions.forEach((name, action) ->
+        choices.recordValue(
+            "remediation.actions." + name, SettingsResolver.text(action.value()), action.origin()));
     actions.values().forEach(action -> rejectSwarmTopics(action, topicRoot));
     List<SourcedValue<Rule>> rules =
         choices.file.orElse(
             SettingKey.RULES, List.of(new SourcedValue<>(DEFAULT_RULE, Origin.DEFAULT)));
-    rules.forEach(
-        rule ->
-            choices.recordValue(
-                "remediation.rules." + rule.value().name(), rule.value().text(), rule.origin()));
+    rules.forEach(rule ->
+        choices.recordValue(
+            "remediation.rules." + rule.value().name(), rule.value().text(), rule.origin()));
     return new RemediationSetting(
         mode,
         actions.values().stream().map(SourcedValue::value).toList(),
@@ -108,11 +104,10 @@ final class RemediationResolver {
     for (String topic :
         action.value().handler().equals(NotifyHandler.NAME) ? topics : List.<String>of()) {
       AlertTopic.validate(topic, topicRoot)
-          .ifPresent(
-              fault ->
-                  choices.faults.add(
-                      action.origin(),
-                      "topic: " + fault + ", not " + Wording.quote(topic) + "; correct it"));
+          .ifPresent(fault ->
+              choices.faults.add(
+                  action.origin(),
+                  "topic: " + fault + ", not " + Wording.quote(topic) + "; correct it"));
     }
   }
 

@@ -148,10 +148,9 @@ public final class SettingsResolver {
   private <E> SettingValues withItems(SettingValues values, SettingKey.Items<E> key) {
     Setting.Structured<E> setting = key.setting();
     List<SourcedValue<E>> items = choices.listFromFile(key);
-    items.forEach(
-        each ->
-            choices.recordValue(
-                setting.key(each.value()), setting.formatter().apply(each.value()), each.origin()));
+    items.forEach(each ->
+        choices.recordValue(
+            setting.key(each.value()), setting.formatter().apply(each.value()), each.origin()));
     return values.with(setting, items.stream().map(SourcedValue::value).toList());
   }
 
@@ -178,11 +177,10 @@ public final class SettingsResolver {
     choices
         .file
         .orElse(SettingKey.LABELS, new TreeMap<>())
-        .forEach(
-            (name, value) -> {
-              labels.put(name, value.value());
-              choices.recordValue("labels." + name, value.value(), value.origin());
-            });
+        .forEach((name, value) -> {
+          labels.put(name, value.value());
+          choices.recordValue("labels." + name, value.value(), value.origin());
+        });
     return labels;
   }
 
@@ -216,15 +214,14 @@ public final class SettingsResolver {
     for (Destination one : to) {
       if (one.kind() == Destination.Kind.TOPIC) {
         AlertTopic.validate(one.address(), topicRoot)
-            .ifPresent(
-                fault ->
-                    choices.refuse(
-                        SettingKey.NOTICES_TO,
-                        "the topic "
-                            + fault
-                            + ", not "
-                            + Wording.quote(one.address())
-                            + "; correct it"));
+            .ifPresent(fault ->
+                choices.refuse(
+                    SettingKey.NOTICES_TO,
+                    "the topic "
+                        + fault
+                        + ", not "
+                        + Wording.quote(one.address())
+                        + "; correct it"));
       }
     }
     return new NoticeSetting(

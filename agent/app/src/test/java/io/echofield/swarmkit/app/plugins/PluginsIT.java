@@ -86,10 +86,9 @@ class PluginsIT {
     protected void configure() {
       checks()
           .addBinding("meter")
-          .toProvider(
-              () -> {
-                throw new IllegalStateException("no /dev/ttyUSB7");
-              });
+          .toProvider(() -> {
+            throw new IllegalStateException("no /dev/ttyUSB7");
+          });
     }
   }
 

@@ -62,12 +62,11 @@ class ConfigTemplateTest {
     // A list of links also stands at the left.
     assertThat(key.results().map(found -> found.group(1)).filter(k -> !k.equals("links")).toList())
         .hasSizeGreaterThan(10)
-        .allSatisfy(
-            name ->
-                assertThat(machine.file(name + ": x").faults(AgentFlags.none()))
-                    .singleElement()
-                    .asString()
-                    .contains("; it belongs below `"));
+        .allSatisfy(name ->
+            assertThat(machine.file(name + ": x").faults(AgentFlags.none()))
+                .singleElement()
+                .asString()
+                .contains("; it belongs below `"));
   }
 
   @Test
@@ -80,10 +79,8 @@ class ConfigTemplateTest {
     Settings settings = machine.settings(text);
     assertThat(settings.nodeId().text()).isEqualTo("true");
     assertThat(settings.dataDir()).isEqualTo(machine.home.resolve("a \"b\": #ü"));
-    assertThatThrownBy(
-            () ->
-                ConfigTemplate.text(
-                    AgentFlags.none().with(Flag.NODE_ID, "Ü"), machine.surroundings()))
+    assertThatThrownBy(() ->
+            ConfigTemplate.text(AgentFlags.none().with(Flag.NODE_ID, "Ü"), machine.surroundings()))
         .hasMessageStartingWith("--node-id: must be ");
   }
 
@@ -95,12 +92,11 @@ class ConfigTemplateTest {
     machine
         .loaded(AgentFlags.none())
         .chosen()
-        .forEach(
-            (key, chosen) -> {
-              if (chosen.origin().kind() == Origin.Kind.FILE) {
-                all.remove(key);
-              }
-            });
+        .forEach((key, chosen) -> {
+          if (chosen.origin().kind() == Origin.Kind.FILE) {
+            all.remove(key);
+          }
+        });
     // Shown as examples, and what is built in or for tests only.
     assertThat(all)
         .containsExactlyInAnyOrder(

@@ -130,10 +130,9 @@ final class AlertConditionFinder {
     boolean due =
         fault.healthySinceMono().isEmpty()
             && view.report()
-                .filter(
-                    report ->
-                        DueRepairs.covers(
-                            report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
+                .filter(report ->
+                    DueRepairs.covers(
+                        report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
                 .isPresent();
     boolean noRepairPending =
         !due && !repairs.isRepairing(AlertedMachine.idOf(view), fault.reading().name());
@@ -156,10 +155,9 @@ final class AlertConditionFinder {
     long ageMillis = now.wallMillis() - reported;
     boolean due = ageMillis >= silentAfterMillis;
     return CriticalReadings.carriedFailures(view, now.monoMillis() - ageMillis).stream()
-        .map(
-            fault ->
-                new AlertCondition(
-                    view, Kind.CRITICAL, reported, due, due, Optional.of(fault), Optional.empty()))
+        .map(fault ->
+            new AlertCondition(
+                view, Kind.CRITICAL, reported, due, due, Optional.of(fault), Optional.empty()))
         .toList();
   }
 
@@ -175,10 +173,9 @@ final class AlertConditionFinder {
     boolean needsOwnAlert =
         readings.activeFailures(task.machine()).stream()
             .filter(fault -> isRepairOf(task, fault))
-            .allMatch(
-                fault ->
-                    task.kind() == StalledTask.Kind.APPROVAL
-                        && alertIndex.isReported(task.machine(), fault.reading().name()));
+            .allMatch(fault ->
+                task.kind() == StalledTask.Kind.APPROVAL
+                    && alertIndex.isReported(task.machine(), fault.reading().name()));
     long lasted = watchedTime.observedWithin(now.wallMillis() - task.sinceMillis());
     boolean lasts = needsOwnAlert && lasted >= Math.min(STALLED_GRACE_MILLIS, silentAfterMillis);
     return new AlertCondition(
@@ -227,9 +224,8 @@ final class AlertConditionFinder {
     Optional<Announcement> away =
         alertIndex
             .announcedAbsence(id)
-            .filter(
-                each ->
-                    now.wallMillis() < each.untilMillis() || lastSeenLocally < each.untilMillis());
+            .filter(each ->
+                now.wallMillis() < each.untilMillis() || lastSeenLocally < each.untilMillis());
     if (away.isPresent()) {
       long until = away.get().untilMillis();
       return now.wallMillis() < until
@@ -277,12 +273,11 @@ final class AlertConditionFinder {
   private void recordReportInterval(PeerView view) {
     view.peer()
         .filter(peer -> view.via().isPresent())
-        .ifPresent(
-            peer ->
-                intervalsByMachine.merge(
-                    peer.author(),
-                    new ReportIntervals(peer.lastSeenWallMillis(), 0, 0),
-                    ReportIntervals::next));
+        .ifPresent(peer ->
+            intervalsByMachine.merge(
+                peer.author(),
+                new ReportIntervals(peer.lastSeenWallMillis(), 0, 0),
+                ReportIntervals::next));
   }
 
   private long silenceTimeoutMillis(PeerView view) {

@@ -117,10 +117,9 @@ public final class AlertIndex {
     for (int i = 0; i < TASKS_PER_STEP && !unreadTasks.isEmpty(); i++) {
       node.ledger()
           .task(unreadTasks.removeFirst())
-          .ifPresent(
-              task ->
-                  rebuiltIndex.ifPresentOrElse(
-                      all -> all.indexTask(node, task), () -> bufferedTasks.add(task)));
+          .ifPresent(task ->
+              rebuiltIndex.ifPresentOrElse(
+                  all -> all.indexTask(node, task), () -> bufferedTasks.add(task)));
     }
     if (!unreadTasks.isEmpty() || !actionsToList.isEmpty()) {
       return false;
@@ -179,11 +178,10 @@ public final class AlertIndex {
   private Optional<TaskKey> relevantTaskKey(Entry entry) {
     return entry
         .key()
-        .filter(
-            key ->
-                entry.body() instanceof Body.Create create
-                    ? AlertTasks.ACTIONS.contains(create.action())
-                    : incidents.containsKey(key) || unfinishedTasks.contains(key));
+        .filter(key ->
+            entry.body() instanceof Body.Create create
+                ? AlertTasks.ACTIONS.contains(create.action())
+                : incidents.containsKey(key) || unfinishedTasks.contains(key));
   }
 
   /** Lists tasks until a page is full or none is left. */
@@ -194,10 +192,9 @@ public final class AlertIndex {
       List<TaskSortKey> page = node.ledger().index().records(filter, listCursor, TASKS_PER_PAGE);
       page.stream()
           .map(TaskSortKey::task)
-          .filter(
-              key ->
-                  node.ledger().index().changedAt(key) > changedAfterArrival
-                      || incidents.containsKey(key))
+          .filter(key ->
+              node.ledger().index().changedAt(key) > changedAfterArrival
+                  || incidents.containsKey(key))
           .forEach(unreadTasks::add);
       if (page.size() == TASKS_PER_PAGE) {
         listCursor = Optional.of(page.get(TASKS_PER_PAGE - 1));
@@ -245,11 +242,10 @@ public final class AlertIndex {
   private void indexAnnouncement(SwarmNode node, TaskView task) {
     Optional<Author> named =
         AlertTasks.machine(task)
-            .filter(
-                subject ->
-                    subject.equals(task.creator())
-                        || node.roster().isOpen()
-                        || node.ledger().isOperator(task.creator()));
+            .filter(subject ->
+                subject.equals(task.creator())
+                    || node.roster().isOpen()
+                    || node.ledger().isOperator(task.creator()));
     if (named.isEmpty()) {
       return;
     }
@@ -258,16 +254,13 @@ public final class AlertIndex {
         .map(
             what -> outdatedRecords.register(node, task, "known " + machine + " " + what.subject()))
         .flatMap(AlertTasks::acknowledgement)
-        .ifPresent(
-            acknowledgement ->
-                acknowledgementsByMachine
-                    .computeIfAbsent(machine, each -> new TreeMap<>())
-                    .put(acknowledgement.subject(), acknowledgement));
+        .ifPresent(acknowledgement ->
+            acknowledgementsByMachine
+                .computeIfAbsent(machine, each -> new TreeMap<>())
+                .put(acknowledgement.subject(), acknowledgement));
     AlertTasks.presence(task)
-        .map(
-            what ->
-                outdatedRecords.register(
-                    node, task, "is " + machine + " " + what.state().subject()))
+        .map(what ->
+            outdatedRecords.register(node, task, "is " + machine + " " + what.state().subject()))
         .flatMap(AlertTasks::presence)
         .ifPresent(what -> put(machine, what));
   }
@@ -337,10 +330,9 @@ public final class AlertIndex {
   boolean isShutDown(Author machine, long sinceMillis, boolean unplanned) {
     return incidents.values().stream()
         .filter(each -> !unplanned || each.kind() == Kind.SHUTDOWN)
-        .anyMatch(
-            each ->
-                each.shutDownMachines().contains(machine)
-                    && each.machines().get(machine) >= sinceMillis);
+        .anyMatch(each ->
+            each.shutDownMachines().contains(machine)
+                && each.machines().get(machine) >= sinceMillis);
   }
 
   /** Returns how many incidents of a machine began within a day. */
@@ -457,14 +449,12 @@ public final class AlertIndex {
       SwarmNode node, Author machine, String subject, HealthState level, long nowWallMillis) {
     long lastSeen = node.board().peer(machine).map(Peer::lastSeenWallMillis).orElse(0L);
     return findAcknowledged(machine, nowWallMillis).stream()
-        .filter(
-            acknowledgement ->
-                acknowledgement.subject().equals(subject)
-                    && level.compareTo(acknowledgement.level()) <= 0)
-        .filter(
-            acknowledgement ->
-                !subject.equals(Acknowledgement.MISSING)
-                    || lastSeen <= acknowledgement.time().wallMillis())
+        .filter(acknowledgement ->
+            acknowledgement.subject().equals(subject)
+                && level.compareTo(acknowledgement.level()) <= 0)
+        .filter(acknowledgement ->
+            !subject.equals(Acknowledgement.MISSING)
+                || lastSeen <= acknowledgement.time().wallMillis())
         .findFirst();
   }
 
@@ -502,10 +492,8 @@ public final class AlertIndex {
     return latestAnnouncement(stoppedPeer.author(), Announcement.Subject.POWER)
         .filter(each -> each.state() != Announcement.State.STAYS)
         .filter(each -> each.session() == stoppedPeer.session())
-        .filter(
-            each ->
-                stoppedPeer.lastSeenWallMillis() - each.time().wallMillis()
-                    < SHUTDOWN_WINDOW_MILLIS);
+        .filter(each ->
+            stoppedPeer.lastSeenWallMillis() - each.time().wallMillis() < SHUTDOWN_WINDOW_MILLIS);
   }
 
   private Optional<Announcement> latestAnnouncement(Author machine, Announcement.Subject subject) {

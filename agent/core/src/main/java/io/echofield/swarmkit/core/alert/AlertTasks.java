@@ -238,15 +238,14 @@ public final class AlertTasks {
   public static Optional<Announcement> presence(TaskView task) {
     SortedMap<String, String> parameters = task.spec().parameters();
     return Announcement.State.of(parameters.getOrDefault("is", ""))
-        .map(
-            state ->
-                new Announcement(
-                    state,
-                    parseNumber(parameters, "until") * 1_000,
-                    parseNumber(parameters, "longest") * 1_000,
-                    parseNumber(parameters, "session"),
-                    parameters.getOrDefault("reason", ""),
-                    task.create().hlc()));
+        .map(state ->
+            new Announcement(
+                state,
+                parseNumber(parameters, "until") * 1_000,
+                parseNumber(parameters, "longest") * 1_000,
+                parseNumber(parameters, "session"),
+                parameters.getOrDefault("reason", ""),
+                task.create().hlc()));
   }
 
   static Optional<Acknowledgement> acknowledgement(TaskView task) {
@@ -255,16 +254,15 @@ public final class AlertTasks {
     return Optional.ofNullable(parameters.get("about"))
         .filter(about -> ACKNOWLEDGED_STATE.equals(parameters.get("is")))
         .map(about -> about.split(EXTENT_SEPARATOR, 2))
-        .map(
-            about ->
-                new Acknowledgement(
-                    about[0],
-                    about.length > 1 ? about[1] : "",
-                    critical ? HealthState.CRITICAL : HealthState.DEGRADED,
-                    parseNumber(parameters, "until") * 1_000,
-                    parameters.getOrDefault("reason", ""),
-                    task.creator(),
-                    task.create().hlc()));
+        .map(about ->
+            new Acknowledgement(
+                about[0],
+                about.length > 1 ? about[1] : "",
+                critical ? HealthState.CRITICAL : HealthState.DEGRADED,
+                parseNumber(parameters, "until") * 1_000,
+                parameters.getOrDefault("reason", ""),
+                task.creator(),
+                task.create().hlc()));
   }
 
   public static Optional<Incident> incident(TaskView task) {

@@ -154,11 +154,10 @@ public final class AlertWatch {
   private List<StalledTask> stalledTasks(SwarmNode node, Now now) {
     boolean hasUnfinished =
         node.ledger().index().statuses().entrySet().stream()
-            .anyMatch(
-                each ->
-                    each.getKey() != TaskStatus.DONE
-                        && each.getKey() != TaskStatus.CANCELLED
-                        && each.getValue() > 0);
+            .anyMatch(each ->
+                each.getKey() != TaskStatus.DONE
+                    && each.getKey() != TaskStatus.CANCELLED
+                    && each.getValue() > 0);
     List<StalledTask> all =
         hasUnfinished
             ? StalledTask.all(node, now.wallMillis() - FAILURE_AGE_MILLIS_MAX)
@@ -167,13 +166,9 @@ public final class AlertWatch {
         all.stream()
             .flatMap(task -> task.group().stream())
             .distinct()
-            .filter(
-                head ->
-                    reportsRollStops
-                        && node.ledger()
-                            .task(head)
-                            .filter(RollStop::isStoppedByFailure)
-                            .isPresent())
+            .filter(head ->
+                reportsRollStops
+                    && node.ledger().task(head).filter(RollStop::isStoppedByFailure).isPresent())
             .toList();
     List<StalledTask> blocking =
         hasUnfinished
@@ -192,16 +187,13 @@ public final class AlertWatch {
     return task.kind() == StalledTask.Kind.FAILED
         && alertIndex.incidents().stream()
             .filter(each -> each.isResolved() && each.machines().containsKey(task.machine()))
-            .filter(
-                each ->
-                    each.reportedMillis() < task.sinceMillis()
-                        && each.subject().equals(task.subject()))
-            .anyMatch(
-                each ->
-                    node.ledger()
-                        .task(task.task())
-                        .filter(view -> view.updated().wallMillis() <= each.reportedMillis())
-                        .isPresent());
+            .filter(each ->
+                each.reportedMillis() < task.sinceMillis() && each.subject().equals(task.subject()))
+            .anyMatch(each ->
+                node.ledger()
+                    .task(task.task())
+                    .filter(view -> view.updated().wallMillis() <= each.reportedMillis())
+                    .isPresent());
   }
 
   /**

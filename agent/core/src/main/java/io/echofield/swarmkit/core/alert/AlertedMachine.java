@@ -56,17 +56,16 @@ public record AlertedMachine(
 
   static AlertedMachine of(PeerView view) {
     return view.peer()
-        .map(
-            peer ->
-                new AlertedMachine(
-                    peer.author(),
-                    peer.session(),
-                    view.label(),
-                    peer.report(),
-                    List.of(),
-                    false,
-                    Optional.empty(),
-                    view.isCarried() ? Optional.of(view.reportedWallMillis()) : Optional.empty()))
+        .map(peer ->
+            new AlertedMachine(
+                peer.author(),
+                peer.session(),
+                view.label(),
+                peer.report(),
+                List.of(),
+                false,
+                Optional.empty(),
+                view.isCarried() ? Optional.of(view.reportedWallMillis()) : Optional.empty()))
         .orElseGet(() -> new AlertedMachine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
@@ -91,11 +90,10 @@ public record AlertedMachine(
   /** Returns the {@link #id} of a machine. */
   public static Author idOf(PeerView view) {
     return view.author()
-        .orElseGet(
-            () -> {
-              byte[] name = view.label().getBytes(StandardCharsets.UTF_8);
-              byte[] digest = SwarmHash.sha256().digest(name);
-              return new Author(Bytes.copyOf(digest, 0, Author.BYTES));
-            });
+        .orElseGet(() -> {
+          byte[] name = view.label().getBytes(StandardCharsets.UTF_8);
+          byte[] digest = SwarmHash.sha256().digest(name);
+          return new Author(Bytes.copyOf(digest, 0, Author.BYTES));
+        });
   }
 }

@@ -125,13 +125,11 @@ final class CriticalReadings {
     }
     own.values().removeIf(fault -> hasEnded(fault, mono));
     long age = first ? Math.max(0, now.wallMillis() - view.sinceWallMillis()) : 0;
-    critical.forEach(
-        (name, value) -> {
-          long fine = mono - recoveredMonoByReading.getOrDefault(key(machine, name), mono);
-          long healthy = fine >= capacityMillis ? fine : 0;
-          own.put(
-              name, new Failure(value, mono - age, first, healthy, 0, OptionalLong.empty(), false));
-        });
+    critical.forEach((name, value) -> {
+      long fine = mono - recoveredMonoByReading.getOrDefault(key(machine, name), mono);
+      long healthy = fine >= capacityMillis ? fine : 0;
+      own.put(name, new Failure(value, mono - age, first, healthy, 0, OptionalLong.empty(), false));
+    });
   }
 
   private boolean hasEnded(Failure fault, long nowMono) {

@@ -84,11 +84,8 @@ final class FleetSnapshot {
     SortedMap<Author, PeerView> byId = new TreeMap<>();
     views.forEach(view -> byId.put(AlertedMachine.idOf(view), view));
     SortedMap<Author, List<AlertCondition>> conditionsByMachine = new TreeMap<>();
-    conditions.forEach(
-        each ->
-            conditionsByMachine
-                .computeIfAbsent(each.machine(), any -> new ArrayList<>())
-                .add(each));
+    conditions.forEach(each ->
+        conditionsByMachine.computeIfAbsent(each.machine(), any -> new ArrayList<>()).add(each));
     return new FleetSnapshot(
         node, now, byId, conditionsByMachine, pausedMachines, returnTracker, readings);
   }
@@ -98,10 +95,8 @@ final class FleetSnapshot {
     // An unreachable machine may still have the problem, unless a carried report shows otherwise.
     boolean absenceMatches = !isDecidedByCarrier(machine, kind);
     return conditions.getOrDefault(machine, List.of()).stream()
-        .filter(
-            condition ->
-                (absenceMatches && condition.kind().isAbsence())
-                    || condition.belongsTo(kind, subject))
+        .filter(condition ->
+            (absenceMatches && condition.kind().isAbsence()) || condition.belongsTo(kind, subject))
         .toList();
   }
 
@@ -148,12 +143,10 @@ final class FleetSnapshot {
     }
     return returnTracker
         .reachableSince(view)
-        .map(
-            there ->
-                kind == Kind.CRITICAL
-                    ? readings.recoveredMillis(
-                        machine, Incident.readings(subject), sinceMillis, now)
-                    : there)
+        .map(there ->
+            kind == Kind.CRITICAL
+                ? readings.recoveredMillis(machine, Incident.readings(subject), sinceMillis, now)
+                : there)
         .map(back -> back > sinceMillis ? back : now.wallMillis());
   }
 
@@ -207,9 +200,8 @@ final class FleetSnapshot {
         && since <= now.wallMillis()
         && node.board()
             .peer(machine)
-            .filter(
-                peer ->
-                    peer.isShutDown() && peer.lastSeenWallMillis() < since - SAME_SHUTDOWN_MILLIS)
+            .filter(peer ->
+                peer.isShutDown() && peer.lastSeenWallMillis() < since - SAME_SHUTDOWN_MILLIS)
             .isPresent();
   }
 
@@ -229,12 +221,10 @@ final class FleetSnapshot {
     return !machines.isEmpty()
         && machines.stream()
             .map(machine -> matchingConditions(machine, kind, subject))
-            .allMatch(
-                all ->
-                    !all.isEmpty()
-                        && all.stream()
-                            .allMatch(
-                                each -> each.isAcknowledged(node, alertIndex, now.wallMillis())));
+            .allMatch(all ->
+                !all.isEmpty()
+                    && all.stream()
+                        .allMatch(each -> each.isAcknowledged(node, alertIndex, now.wallMillis())));
   }
 
   AlertedMachine machine(Author id) {

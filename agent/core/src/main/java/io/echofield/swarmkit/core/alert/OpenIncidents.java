@@ -77,10 +77,9 @@ final class OpenIncidents {
     } else if (missing.isEmpty() && !back.isEmpty()) {
       boolean flapping =
           back.stream()
-              .anyMatch(
-                  machine ->
-                      alertIndex.countRecentIncidents(machine, each.kind(), each.subject(), now)
-                          >= FLAPPING_THRESHOLD);
+              .anyMatch(machine ->
+                  alertIndex.countRecentIncidents(machine, each.kind(), each.subject(), now)
+                      >= FLAPPING_THRESHOLD);
       due = stageIfElapsed(until, flapping ? FLAPPING_STABLE_MILLIS : 0, now, DueAlert.Stage.BACK);
     } else if (!back.isEmpty()) {
       // Wait for the other machines: they may be back too, which only a later beacon confirms.

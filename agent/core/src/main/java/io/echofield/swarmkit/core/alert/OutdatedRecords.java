@@ -30,10 +30,9 @@ final class OutdatedRecords {
       }
       return log.author().equals(other.log.author())
           && ledger.reader().log(log, 1, 1, 1).stream()
-              .anyMatch(
-                  first ->
-                      first.entry().body() instanceof Body.EpochStart start
-                          && start.earlier().stream().anyMatch(other::isWithin));
+              .anyMatch(first ->
+                  first.entry().body() instanceof Body.EpochStart start
+                      && start.earlier().stream().anyMatch(other::isWithin));
     }
 
     private boolean isWithin(Body.EpochStart.EarlierEpoch epoch) {

@@ -112,10 +112,9 @@ final class PendingIncidents {
     return alertIndex.incidents().stream()
         .filter(incident -> incident.kind().isSameProblem(each.kind()))
         .filter(incident -> hasSameSubject(incident, each))
-        .anyMatch(
-            incident ->
-                each.machines().keySet().stream()
-                    .anyMatch(machine -> incident.coversMachine(machine, each.noticedMillis())));
+        .anyMatch(incident ->
+            each.machines().keySet().stream()
+                .anyMatch(machine -> incident.coversMachine(machine, each.noticedMillis())));
   }
 
   private static boolean hasSameSubject(Incident incident, PendingIncident each) {
@@ -140,29 +139,27 @@ final class PendingIncidents {
   private static Optional<PendingIncident> refresh(PendingIncident each, FleetSnapshot fleet) {
     SortedMap<Author, Long> machines = new TreeMap<>();
     each.machines()
-        .forEach(
-            (machine, back) -> {
-              if (fleet.isOngoing(machine, each.kind(), each.subject())) {
-                machines.put(machine, 0L);
-              } else if (fleet.pausedMachines().contains(machine)) {
-                machines.put(machine, back);
-              } else if (each.kind() == Kind.STUCK) {
-                // The stalled task was resolved before an alert was sent.
-                return;
-              } else if (back > 0) {
-                machines.put(machine, back);
-              } else {
-                fleet
-                    .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
-                    .or(
-                        () ->
-                            fleet.appearsRecovered(machine, each.kind(), each.subject())
-                                ? Optional.of(0L)
-                                : Optional.empty())
-                    .ifPresent(time -> machines.put(machine, time));
-              }
-              // Otherwise drop the machine: its absence was announced, or it was forgotten.
-            });
+        .forEach((machine, back) -> {
+          if (fleet.isOngoing(machine, each.kind(), each.subject())) {
+            machines.put(machine, 0L);
+          } else if (fleet.pausedMachines().contains(machine)) {
+            machines.put(machine, back);
+          } else if (each.kind() == Kind.STUCK) {
+            // The stalled task was resolved before an alert was sent.
+            return;
+          } else if (back > 0) {
+            machines.put(machine, back);
+          } else {
+            fleet
+                .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+                .or(() ->
+                    fleet.appearsRecovered(machine, each.kind(), each.subject())
+                        ? Optional.of(0L)
+                        : Optional.empty())
+                .ifPresent(time -> machines.put(machine, time));
+          }
+          // Otherwise drop the machine: its absence was announced, or it was forgotten.
+        });
     return machines.isEmpty() ? Optional.empty() : Optional.of(each.withMachines(machines));
   }
 
@@ -270,10 +267,9 @@ final class PendingIncidents {
     return alertIndex.incidents().stream()
         .filter(incident -> incident.machines().containsKey(condition.machine()))
         .filter(incident -> incident.covers(condition))
-        .filter(
-            incident ->
-                incident.isOpenFor(condition.machine())
-                    || condition.isUnchangedSince(incident.reportedMillis()))
+        .filter(incident ->
+            incident.isOpenFor(condition.machine())
+                || condition.isUnchangedSince(incident.reportedMillis()))
         .findFirst();
   }
 
@@ -363,11 +359,8 @@ final class PendingIncidents {
         each.machines().keySet().stream().filter(machine -> !missing.contains(machine)).toList();
     String lastRoute =
         Optional.ofNullable(fleet.views().get(each.machines().firstKey()))
-            .flatMap(
-                view ->
-                    view.via()
-                        .map(fleet.node()::nameOf)
-                        .or(() -> links.of(view).map(LinkName::text)))
+            .flatMap(view ->
+                view.via().map(fleet.node()::nameOf).or(() -> links.of(view).map(LinkName::text)))
             .orElse("");
     return new DueAlert(
         DueAlert.Stage.BEGUN,

@@ -49,12 +49,11 @@ final class ReturnTracker {
       }
       if (view.state().isReachable()) {
         view.peer()
-            .ifPresent(
-                peer ->
-                    firstMessageByMachine.merge(
-                        machine,
-                        new FirstMessage(peer.lastSeenWallMillis(), nowWallMillis),
-                        FirstMessage::earlier));
+            .ifPresent(peer ->
+                firstMessageByMachine.merge(
+                    machine,
+                    new FirstMessage(peer.lastSeenWallMillis(), nowWallMillis),
+                    FirstMessage::earlier));
       } else {
         firstMessageByMachine.remove(machine);
       }
@@ -72,11 +71,9 @@ final class ReturnTracker {
   Optional<Long> reachableSince(PeerView view) {
     long steadyMillis = view.viaFeed() ? STABLE_VIA_FEED_MILLIS : STABLE_MILLIS;
     return view.peer()
-        .flatMap(
-            (Peer peer) ->
-                Optional.ofNullable(firstMessageByMachine.get(peer.author()))
-                    .filter(
-                        since -> peer.lastSeenWallMillis() - since.receivedMillis() >= steadyMillis)
-                    .map(FirstMessage::sentMillis));
+        .flatMap((Peer peer) ->
+            Optional.ofNullable(firstMessageByMachine.get(peer.author()))
+                .filter(since -> peer.lastSeenWallMillis() - since.receivedMillis() >= steadyMillis)
+                .map(FirstMessage::sentMillis));
   }
 }

@@ -30,28 +30,26 @@ public record RuleAlert(
   static Optional<RuleAlert> of(TaskView task) {
     TaskKey key = task.id().key();
     return RuleNotification.of(task)
-        .map(
-            notification ->
-                new RuleAlert(
-                    Cause.NOTIFY,
-                    key,
-                    task.creator(),
-                    notification.text(),
-                    notification.actionName(),
-                    task.create().hlc()))
+        .map(notification ->
+            new RuleAlert(
+                Cause.NOTIFY,
+                key,
+                task.creator(),
+                notification.text(),
+                notification.actionName(),
+                task.create().hlc()))
         .or(() -> RepairNote.curedAt(task).flatMap(time -> ofRepair(task, time)));
   }
 
   private static Optional<RuleAlert> ofRepair(TaskView task, HybridTime time) {
     return RepairNote.of(task)
-        .map(
-            rule ->
-                new RuleAlert(
-                    Cause.REPAIR,
-                    task.id().key(),
-                    task.creator(),
-                    rule.fault(),
-                    rule.lastAction(task).orElse(""),
-                    time));
+        .map(rule ->
+            new RuleAlert(
+                Cause.REPAIR,
+                task.id().key(),
+                task.creator(),
+                rule.fault(),
+                rule.lastAction(task).orElse(""),
+                time));
   }
 }

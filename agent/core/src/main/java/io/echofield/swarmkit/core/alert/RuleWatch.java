@@ -117,10 +117,9 @@ public final class RuleWatch {
    */
   private boolean wasSuspended(Now now) {
     return lastPoll
-        .filter(
-            before ->
-                now.wallMillis() - before.wallMillis() > QUIET_MILLIS
-                    || now.monoMillis() - before.monoMillis() > QUIET_MILLIS)
+        .filter(before ->
+            now.wallMillis() - before.wallMillis() > QUIET_MILLIS
+                || now.monoMillis() - before.monoMillis() > QUIET_MILLIS)
         .isPresent();
   }
 

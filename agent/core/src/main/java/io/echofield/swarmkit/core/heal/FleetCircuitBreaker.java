@@ -33,10 +33,9 @@ public final class FleetCircuitBreaker {
     /** Returns the last report of each given peer, skipping peers without a report. */
     public static List<AgedReport> of(List<Peer> peers, long wallMillis) {
       return peers.stream()
-          .flatMap(
-              peer ->
-                  peer.report().stream()
-                      .map(last -> new AgedReport(last, wallMillis - peer.lastSeenWallMillis())))
+          .flatMap(peer ->
+              peer.report().stream()
+                  .map(last -> new AgedReport(last, wallMillis - peer.lastSeenWallMillis())))
           .toList();
     }
   }

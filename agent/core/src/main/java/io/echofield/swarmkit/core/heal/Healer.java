@@ -303,14 +303,13 @@ public final class Healer {
     return history
         .blockingLimit(
             episode.rule().name(), action, precautions.apply(action), isolated, runMillis)
-        .map(
-            delay ->
-                new Delay(
-                    WaitCode.WAIT_LIMIT
-                        .reason()
-                        .with("of", delay.label())
-                        .with("limit", delay.limit().text()),
-                    delay.untilRunMillis()));
+        .map(delay ->
+            new Delay(
+                WaitCode.WAIT_LIMIT
+                    .reason()
+                    .with("of", delay.label())
+                    .with("limit", delay.limit().text()),
+                delay.untilRunMillis()));
   }
 
   /**

@@ -63,13 +63,12 @@ final class ExpectedNodes {
         view(author, nowWallMillis).ifPresent(views::add);
       }
     }
-    expectedSinceByName.forEach(
-        (name, since) -> {
-          if (!listed.contains(name.text()) && !wasNameSeen.test(name.text())) {
-            String reason = "expected, but nothing was ever received from it";
-            views.add(silentView(name.text(), reason, since, Optional.empty()));
-          }
-        });
+    expectedSinceByName.forEach((name, since) -> {
+      if (!listed.contains(name.text()) && !wasNameSeen.test(name.text())) {
+        String reason = "expected, but nothing was ever received from it";
+        views.add(silentView(name.text(), reason, since, Optional.empty()));
+      }
+    });
     return views;
   }
 
@@ -80,14 +79,13 @@ final class ExpectedNodes {
             ? "a member that has sent ledger entries but no health report"
             : "a member, but nothing was ever received from it";
     return Optional.ofNullable(members.get(author))
-        .map(
-            member ->
-                silentView(
-                    member.name(),
-                    reason,
-                    // Another node's clock may be ahead of this one's.
-                    Math.min(member.sinceWallMillis(), nowWallMillis),
-                    Optional.of(author)));
+        .map(member ->
+            silentView(
+                member.name(),
+                reason,
+                // Another node's clock may be ahead of this one's.
+                Math.min(member.sinceWallMillis(), nowWallMillis),
+                Optional.of(author)));
   }
 
   private static PeerView silentView(

@@ -585,13 +585,11 @@ public final class HealthBoard {
    */
   public boolean isOverdue(Author author, long nowWallMillis) {
     return viewIfReachable(author, nowWallMillis)
-        .filter(
-            view ->
-                (view.via().isEmpty() || view.viaFeed()) && intervalByLivePeer.containsKey(author))
+        .filter(view ->
+            (view.via().isEmpty() || view.viaFeed()) && intervalByLivePeer.containsKey(author))
         .flatMap(PeerView::peer)
-        .filter(
-            peer ->
-                intervalByLivePeer.get(author).isOverdue(nowWallMillis - peer.lastSeenWallMillis()))
+        .filter(peer ->
+            intervalByLivePeer.get(author).isOverdue(nowWallMillis - peer.lastSeenWallMillis()))
         .isPresent();
   }
 
@@ -609,11 +607,10 @@ public final class HealthBoard {
   public Optional<PeerView> view(Author author, long nowWallMillis) {
     return Optional.ofNullable(peerByAuthor.get(author))
         .map(peer -> failureDetector.view(peer, nowWallMillis))
-        .or(
-            () ->
-                tombstones.containsKey(author)
-                    ? Optional.empty()
-                    : expectedNodes.view(author, nowWallMillis));
+        .or(() ->
+            tombstones.containsKey(author)
+                ? Optional.empty()
+                : expectedNodes.view(author, nowWallMillis));
   }
 
   /** Returns the view of the peer with this name; if several share it, the most recently seen. */

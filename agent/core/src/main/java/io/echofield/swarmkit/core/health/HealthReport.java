@@ -280,12 +280,11 @@ public record HealthReport(
    */
   public OptionalLong pauseEndMillis() {
     return reading(PAUSE)
-        .map(
-            left ->
-                OptionalLong.of(
-                    left.milli() == 0
-                        ? Long.MAX_VALUE
-                        : time.wallMillis() + left.milli() / 1_000 * MINUTE_MILLIS))
+        .map(left ->
+            OptionalLong.of(
+                left.milli() == 0
+                    ? Long.MAX_VALUE
+                    : time.wallMillis() + left.milli() / 1_000 * MINUTE_MILLIS))
         .orElseGet(OptionalLong::empty);
   }
 

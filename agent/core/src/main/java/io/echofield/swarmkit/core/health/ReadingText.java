@@ -139,11 +139,10 @@ public final class ReadingText {
   public static String subject(String name) {
     String subject =
         templateFor(name)
-            .map(
-                template ->
-                    template.subject().isEmpty()
-                        ? name.substring(0, name.length() - template.name().length())
-                        : template.subject())
+            .map(template ->
+                template.subject().isEmpty()
+                    ? name.substring(0, name.length() - template.name().length())
+                    : template.subject())
             .orElse(name);
     return subject.equals("disk") ? DISK : subject;
   }

@@ -80,12 +80,11 @@ public final class ArrivingFloors {
   /** Returns the log ranges that hold the parts of incomplete floors. */
   public List<PartRange> awaitedParts() {
     return awaitedFloors()
-        .map(
-            floor ->
-                new PartRange(
-                    floor.entry.log(),
-                    Math.max(1, floor.entry.seq() - floor.head.parts()),
-                    floor.entry.seq()))
+        .map(floor ->
+            new PartRange(
+                floor.entry.log(),
+                Math.max(1, floor.entry.seq() - floor.head.parts()),
+                floor.entry.seq()))
         .toList();
   }
 

@@ -106,12 +106,10 @@ final class FiledTasks {
             ? OptionalLong.empty()
             : storage
                 .get()
-                .add(
-                    () -> {
-                      buckets.forEach(
-                          each -> moved.add(each.filter(choice.selectedRows(each.rows()))));
-                      return TaskFile.parts(moved);
-                    });
+                .add(() -> {
+                  buckets.forEach(each -> moved.add(each.filter(choice.selectedRows(each.rows()))));
+                  return TaskFile.parts(moved);
+                });
     if (number.isEmpty()) {
       outOfSpace = choice.movableCount >= sizes.waitingTasksMax();
       return false;
@@ -154,14 +152,13 @@ final class FiledTasks {
         }
       }
       LongStream.Builder older = LongStream.builder();
-      times.forEach(
-          (flags, ofFlags) -> {
-            long[] sorted = ofFlags.build().sorted().toArray();
-            for (int i = 0; i < sorted.length - sizes.newestTasks(); i++) {
-              older.add(sorted[i]);
-              newestMovableByFlags.put(flags, sorted[i]);
-            }
-          });
+      times.forEach((flags, ofFlags) -> {
+        long[] sorted = ofFlags.build().sorted().toArray();
+        for (int i = 0; i < sorted.length - sizes.newestTasks(); i++) {
+          older.add(sorted[i]);
+          newestMovableByFlags.put(flags, sorted[i]);
+        }
+      });
       long[] all = older.build().sorted().toArray();
       movableCount = all.length;
       cutoffTime = movableCount < sizes.fileTasks() ? -1 : all[sizes.fileTasks() - 1];
@@ -183,15 +180,14 @@ final class FiledTasks {
   /** Moves the row of a task back to the heap, if it is in a file. */
   void moveToHeap(TaskKey key, long createArrival, TaskRows heap) {
     find(key, file -> file.mayContain(createArrival))
-        .ifPresent(
-            found -> {
-              heap.copy(found.rows(), found.row());
-              found.file().markMovedToHeap(found.rows(), found.row());
-              if (found.file().isEmpty()) {
-                files.remove(found.file());
-                canonicalBytes -= found.file().canonicalBytes();
-              }
-            });
+        .ifPresent(found -> {
+          heap.copy(found.rows(), found.row());
+          found.file().markMovedToHeap(found.rows(), found.row());
+          if (found.file().isEmpty()) {
+            files.remove(found.file());
+            canonicalBytes -= found.file().canonicalBytes();
+          }
+        });
   }
 
   /** Returns a task's sort key; empty if the task is not in any file. */

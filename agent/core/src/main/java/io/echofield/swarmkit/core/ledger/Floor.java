@@ -155,13 +155,12 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     ByteBuffer out =
         ByteBuffer.allocate(Integer.BYTES + marks.size() * MARK_BYTES + keptEntries() * KEPT_BYTES)
             .putInt((int) number);
-    marks.forEach(
-        (log, mark) -> {
-          out.put(log.key().toArray()).putInt((int) mark.seq()).put(mark.chain().toArray());
-          out.putInt((int) mark.count()).put(mark.sum().bytes().toArray());
-          out.putLong(mark.time().bits()).putInt(mark.kept().size());
-          mark.kept().forEach((id, seq) -> out.put(id.bytes().toArray()).putInt(seq.intValue()));
-        });
+    marks.forEach((log, mark) -> {
+      out.put(log.key().toArray()).putInt((int) mark.seq()).put(mark.chain().toArray());
+      out.putInt((int) mark.count()).put(mark.sum().bytes().toArray());
+      out.putLong(mark.time().bits()).putInt(mark.kept().size());
+      mark.kept().forEach((id, seq) -> out.put(id.bytes().toArray()).putInt(seq.intValue()));
+    });
     return Bytes.copyOf(out.array());
   }
 

@@ -39,13 +39,12 @@ public final class FloorChange {
     SortedMap<LogId, Long> ends = new TreeMap<>();
     newFloor
         .marks()
-        .forEach(
-            (log, mark) -> {
-              if (!mark.equals(oldFloor.mark(log))) {
-                ends.put(log, mark.seq());
-                coveredByLog.put(log, new CoveredEntries());
-              }
-            });
+        .forEach((log, mark) -> {
+          if (!mark.equals(oldFloor.mark(log))) {
+            ends.put(log, mark.seq());
+            coveredByLog.put(log, new CoveredEntries());
+          }
+        });
     this.walk = new LogWalk(reader, ends, PAGE_SEQS);
   }
 

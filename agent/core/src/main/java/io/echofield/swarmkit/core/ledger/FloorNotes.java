@@ -82,18 +82,16 @@ public final class FloorNotes {
   static Optional<Head> readHead(Entry entry, SwarmHash hash, RosterState roster) {
     return content(entry)
         .filter(all -> all.size() == SIGNED_BYTES + SIGNATURE_BYTES && all.longAt(8) >>> 48 == 0)
-        .filter(
-            all ->
-                roster.isSignedByAuthority(
-                    hash.floorSignInput(all.slice(0, SIGNED_BYTES)),
-                    all.slice(SIGNED_BYTES, all.size())))
-        .map(
-            all ->
-                new Head(
-                    Integer.toUnsignedLong(all.intAt(0)),
-                    Integer.toUnsignedLong(all.intAt(4)),
-                    new HybridTime(all.longAt(8)),
-                    all.slice(SIGNED_BYTES - HASH_BYTES, SIGNED_BYTES)));
+        .filter(all ->
+            roster.isSignedByAuthority(
+                hash.floorSignInput(all.slice(0, SIGNED_BYTES)),
+                all.slice(SIGNED_BYTES, all.size())))
+        .map(all ->
+            new Head(
+                Integer.toUnsignedLong(all.intAt(0)),
+                Integer.toUnsignedLong(all.intAt(4)),
+                new HybridTime(all.longAt(8)),
+                all.slice(SIGNED_BYTES - HASH_BYTES, SIGNED_BYTES)));
   }
 
   /**

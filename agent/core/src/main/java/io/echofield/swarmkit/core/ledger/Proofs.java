@@ -183,10 +183,8 @@ public final class Proofs {
     }
     List<Bytes> chains = chains(state, Optional.empty(), seq);
     return chains.stream()
-        .filter(
-            chain ->
-                chains.size() == 1
-                    || chains(state, seq, chain, proof.seq()).contains(proof.chain()))
+        .filter(chain ->
+            chains.size() == 1 || chains(state, seq, chain, proof.seq()).contains(proof.chain()))
         .findFirst();
   }
 

@@ -248,10 +248,9 @@ public final class RosterState implements Roster {
     return ownAdmissionVersion == 0
         ? List.of()
         : read(reader, ownAdmissionVersion, 1).stream()
-            .filter(
-                entry ->
-                    ((Body.RosterItem) entry.body()).item() instanceof Body.RosterItem.Member member
-                        && member.publicKey().equals(ownKeyByAuthor.get(self)))
+            .filter(entry ->
+                ((Body.RosterItem) entry.body()).item() instanceof Body.RosterItem.Member member
+                    && member.publicKey().equals(ownKeyByAuthor.get(self)))
             .toList();
   }
 

@@ -98,11 +98,10 @@ public final class SearchTerms {
     String text = text(task);
     long key = task.id().key().bytes().longAt(0);
     return Arrays.stream(words)
-        .allMatch(
-            word ->
-                text.contains(word.text)
-                    || nodes(task).stream().anyMatch(word.nodes::contains)
-                    || word.isPrefixOf(key));
+        .allMatch(word ->
+            text.contains(word.text)
+                || nodes(task).stream().anyMatch(word.nodes::contains)
+                || word.isPrefixOf(key));
   }
 
   /**

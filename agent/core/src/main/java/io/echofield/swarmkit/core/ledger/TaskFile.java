@@ -157,13 +157,12 @@ final class TaskFile {
   Optional<CanonicalTasks> canonical(int bucket) {
     return files
         .read(number, TaskBucket.COUNT + bucket, 1)
-        .map(
-            parts -> {
-              byte[] all = new byte[parts.get(0).remaining()];
-              parts.get(0).get(all);
-              CanonicalTasks tasks = new CanonicalTasks(all);
-              return movedKeys.length == 0 ? tasks : tasks.filter(key -> !isMovedToHeap(key));
-            });
+        .map(parts -> {
+          byte[] all = new byte[parts.get(0).remaining()];
+          parts.get(0).get(all);
+          CanonicalTasks tasks = new CanonicalTasks(all);
+          return movedKeys.length == 0 ? tasks : tasks.filter(key -> !isMovedToHeap(key));
+        });
   }
 
   /** Returns the number of bytes that {@link #save} writes. */

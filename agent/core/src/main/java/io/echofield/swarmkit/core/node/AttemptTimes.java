@@ -37,12 +37,11 @@ public final class AttemptTimes {
     return history.stream()
         .map(StoredEntry::entry)
         .filter(entry -> task.holder().equals(Optional.of(entry.author())))
-        .filter(
-            entry ->
-                entry.body() instanceof Body.Life step
-                    && step.gen() == task.gen()
-                    && step.term() == task.term()
-                    && step.phase() == task.phase())
+        .filter(entry ->
+            entry.body() instanceof Body.Life step
+                && step.gen() == task.gen()
+                && step.term() == task.term()
+                && step.phase() == task.phase())
         .findFirst();
   }
 

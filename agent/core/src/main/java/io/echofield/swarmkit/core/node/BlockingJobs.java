@@ -110,9 +110,8 @@ public final class BlockingJobs {
         running().isEmpty()
             ? List.of()
             : Stream.concat(jobs(TaskStatus.OPEN), jobs(TaskStatus.FAILED))
-                .filter(
-                    task ->
-                        isOverdue(task, silentAfterMillis) && !RemoteCommands.isRemoteCommand(task))
+                .filter(task ->
+                    isOverdue(task, silentAfterMillis) && !RemoteCommands.isRemoteCommand(task))
                 .toList();
     List<StalledTask> stalled = new ArrayList<>();
     for (TaskView job : running()) {
@@ -129,16 +128,14 @@ public final class BlockingJobs {
       Stream<String> schedules =
           report.stream()
               .flatMap(BlockingJobs::lateSchedules)
-              .filter(
-                  name ->
-                      findScheduledRun(machine, name)
-                          .or(() -> blockingJobOn(machine))
-                          .equals(Optional.of(job)))
-              .map(
-                  name ->
-                      findScheduledRun(machine, name).isPresent()
-                          ? "its own next run"
-                          : "the schedule " + name + " (not parallel)");
+              .filter(name ->
+                  findScheduledRun(machine, name)
+                      .or(() -> blockingJobOn(machine))
+                      .equals(Optional.of(job)))
+              .map(name ->
+                  findScheduledRun(machine, name).isPresent()
+                      ? "its own next run"
+                      : "the schedule " + name + " (not parallel)");
       List<String> waiting = Stream.concat(orders, schedules).distinct().limit(NAMES_MAX).toList();
       if (!waiting.isEmpty()) {
         stalled.add(
@@ -192,15 +189,14 @@ public final class BlockingJobs {
   public boolean canRunOn(TaskView task, Author machine) {
     return task.target()
         .map(machine::equals)
-        .orElseGet(
-            () ->
-                node.board()
-                        .peer(machine)
-                        .map(peer -> node.hasLabelsOf(peer, task))
-                        .orElse(node.waitReason(task.id().key()).isEmpty())
-                    && node.profile(machine).stream()
-                        .flatMap(profile -> profile.actions().stream())
-                        .anyMatch(action -> action.name().equals(task.body().action())));
+        .orElseGet(() ->
+            node.board()
+                    .peer(machine)
+                    .map(peer -> node.hasLabelsOf(peer, task))
+                    .orElse(node.waitReason(task.id().key()).isEmpty())
+                && node.profile(machine).stream()
+                    .flatMap(profile -> profile.actions().stream())
+                    .anyMatch(action -> action.name().equals(task.body().action())));
   }
 
   /** Returns the report of a machine that is reachable. */

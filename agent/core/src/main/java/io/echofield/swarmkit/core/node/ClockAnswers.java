@@ -41,12 +41,11 @@ final class ClockAnswers {
     if (taskByNonce.isEmpty() || !WallTime.isPlausible(wallMillis)) {
       return;
     }
-    taskByNonce.forEach(
-        (nonce, key) ->
-            node.ledger
-                .task(key)
-                .filter(task -> task.creator().equals(node.self) && !task.isSettled())
-                .ifPresent(task -> steps.write(task, ClockNotes.answer(nonce, wallMillis))));
+    taskByNonce.forEach((nonce, key) ->
+        node.ledger
+            .task(key)
+            .filter(task -> task.creator().equals(node.self) && !task.isSettled())
+            .ifPresent(task -> steps.write(task, ClockNotes.answer(nonce, wallMillis))));
     taskByNonce.clear();
   }
 }

@@ -75,9 +75,8 @@ public final class ClockNotes {
   /** Returns the request to which an answer belongs, if this node wrote it. */
   static Optional<Entry> requestOf(Answer answer, TaskView task, Author node) {
     return task.remarks().stream()
-        .filter(
-            remark ->
-                remark.author().equals(node) && nonce(remark).equals(Optional.of(answer.nonce())))
+        .filter(remark ->
+            remark.author().equals(node) && nonce(remark).equals(Optional.of(answer.nonce())))
         .findFirst();
   }
 

@@ -102,11 +102,10 @@ final class CommandHandler implements Command.Visitor {
         policy.shareOf(node.self, add.action(), add.target(), add.spec().parameters());
     Optional<Reply.Refused> refusal =
         validate(add)
-            .or(
-                () ->
-                    share.isPresent() && policy.isSelecting()
-                        ? Optional.empty()
-                        : checkResourceLimits());
+            .or(() ->
+                share.isPresent() && policy.isSelecting()
+                    ? Optional.empty()
+                    : checkResourceLimits());
     return policy.hasRoom(share) && refusal.isPresent() ? refusal.get() : write(share, entries);
   }
 
@@ -126,9 +125,8 @@ final class CommandHandler implements Command.Visitor {
                   + "its heap is full"
                   + detail
                   + ResourceLimits.tasksWorthCancelling(node.ledger)
-                      .map(
-                          tasks ->
-                              "; cancelling some of its " + tasks + " waiting tasks frees memory")
+                      .map(tasks ->
+                          "; cancelling some of its " + tasks + " waiting tasks frees memory")
                       .orElse(""));
       case DISK ->
           new Reply.Refused(
@@ -241,11 +239,8 @@ final class CommandHandler implements Command.Visitor {
     Optional<TaskView> peerTask =
         node.ledger
             .task(approve.task())
-            .filter(
-                task ->
-                    !node.ledger.mayManage(node.self, task)
-                        && !task.isSettled()
-                        && !task.approved())
+            .filter(task ->
+                !node.ledger.mayManage(node.self, task) && !task.isSettled() && !task.approved())
             .filter(task -> task.target().filter(target -> !target.equals(node.self)).isEmpty());
     if (peerTask.isPresent() && writer.runner().approveLocally(peerTask.get())) {
       return new Reply.Accepted(Optional.of(peerTask.get().id()));
@@ -295,13 +290,12 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result addFloor(Command.AddFloor floor) {
-    return write(
-        () -> {
-          floor
-              .notes()
-              .forEach(note -> writer.writeOwn(note.key().bytes(), new Body.Note(note.text())));
-          return Optional.empty();
-        });
+    return write(() -> {
+      floor
+          .notes()
+          .forEach(note -> writer.writeOwn(note.key().bytes(), new Body.Note(note.text())));
+      return Optional.empty();
+    });
   }
 
   @Override

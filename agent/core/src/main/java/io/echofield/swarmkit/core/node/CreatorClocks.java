@@ -186,12 +186,11 @@ final class CreatorClocks {
    * Re-examines the tasks that await a time answer from an author whose entries were just verified.
    */
   void onVerified(Author author) {
-    exchanges.forEach(
-        (key, exchange) -> {
-          if (exchange.awaitsAnswerFrom(author)) {
-            dueTasks.enqueue(key);
-          }
-        });
+    exchanges.forEach((key, exchange) -> {
+      if (exchange.awaitsAnswerFrom(author)) {
+        dueTasks.enqueue(key);
+      }
+    });
   }
 
   /**
@@ -200,18 +199,16 @@ final class CreatorClocks {
    */
   void onBundle(Command.ImportBundle bundle, TaskRunner.StepWriter steps) {
     bundle.entries().stream()
-        .filter(
-            entry ->
-                entry.author().equals(bundle.exporter())
-                    && entry.body() instanceof Body.Create create
-                    && create.spec().isExpired(bundle.exportedWallMillis()))
+        .filter(entry ->
+            entry.author().equals(bundle.exporter())
+                && entry.body() instanceof Body.Create create
+                && create.spec().isExpired(bundle.exportedWallMillis()))
         .flatMap(
             entry -> entry.key().filter(dueTasks::contains).flatMap(node.ledger::task).stream())
         .filter(
             task -> isUnsettledPeerTask(task) && task.target().orElse(node.self).equals(node.self))
-        .filter(
-            task ->
-                task.spec().isExpired(bundle.exportedWallMillis()) && !evidence.provesExpired(task))
+        .filter(task ->
+            task.spec().isExpired(bundle.exportedWallMillis()) && !evidence.provesExpired(task))
         .forEach(task -> steps.write(task, ClockNotes.EXPORTED_LATE));
   }
 

@@ -196,10 +196,8 @@ final class DisruptionGuard {
     }
     return turns
         .findNodeAhead(node.self, mono)
-        .map(
-            other ->
-                new NextStep.Waits(
-                    WaitCode.WAIT_PEER_REPAIRS.reason().with("node", nameOf(other))));
+        .map(other ->
+            new NextStep.Waits(WaitCode.WAIT_PEER_REPAIRS.reason().with("node", nameOf(other))));
   }
 
   /**

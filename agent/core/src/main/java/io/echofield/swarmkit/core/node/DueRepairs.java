@@ -68,9 +68,8 @@ public final class DueRepairs {
     return episode.phase() != Phase.FINISHED
         && !gate.needsApprovalPerAction(rule)
         && episode.rule().steps().stream()
-            .anyMatch(
-                step ->
-                    gate.precautions(step).makesChanges() && gate.whyPassive(rule, step).isEmpty());
+            .anyMatch(step ->
+                gate.precautions(step).makesChanges() && gate.whyPassive(rule, step).isEmpty());
   }
 
   /** Whether the rule will act within the grace period for self-healing. */

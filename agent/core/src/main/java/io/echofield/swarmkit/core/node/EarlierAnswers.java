@@ -33,11 +33,10 @@ final class EarlierAnswers {
     return evidence
         .usableAnswers(task)
         .filter(answer -> answer.wallMillis() == newestMillis)
-        .flatMap(
-            answer ->
-                ClockNotes.requestOf(answer, task, node.self)
-                    .flatMap(request -> estimate(task, request, answer))
-                    .stream())
+        .flatMap(answer ->
+            ClockNotes.requestOf(answer, task, node.self)
+                .flatMap(request -> estimate(task, request, answer))
+                .stream())
         .min(Long::compare)
         .map(time -> Math.max(time, evidence.latestMillis(task, true, node.now.wallMillis())))
         .filter(time -> !task.spec().isExpired(time));

@@ -69,13 +69,11 @@ public final class EntriesAhead {
     return node.board
         .peer(entries.last().author())
         .filter(peer -> peer.lastSeenWallMillis() > entries.arrivedWallMillis())
-        .flatMap(
-            peer ->
-                peer.report()
-                    .filter(
-                        report ->
-                            report.time().wallMillis()
-                                <= peer.lastSeenWallMillis() + HybridClock.AHEAD_MAX_MILLIS))
+        .flatMap(peer ->
+            peer.report()
+                .filter(report ->
+                    report.time().wallMillis()
+                        <= peer.lastSeenWallMillis() + HybridClock.AHEAD_MAX_MILLIS))
         .isPresent();
   }
 }

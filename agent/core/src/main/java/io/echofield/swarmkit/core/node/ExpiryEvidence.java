@@ -52,14 +52,11 @@ final class ExpiryEvidence {
             .filter(last -> last.signatureValid() || node.ledger.isVerified(last.entry()))
             .isPresent()
         || ClockNotes.answers(task)
-            .anyMatch(
-                answer ->
-                    spec.isExpired(answer.wallMillis()) && node.ledger.isVerified(answer.entry()))
+            .anyMatch(answer ->
+                spec.isExpired(answer.wallMillis()) && node.ledger.isVerified(answer.entry()))
         || task.remarks().stream()
-            .anyMatch(
-                note ->
-                    note.author().equals(node.self)
-                        && note.body().equals(ClockNotes.EXPORTED_LATE));
+            .anyMatch(note ->
+                note.author().equals(node.self) && note.body().equals(ClockNotes.EXPORTED_LATE));
   }
 
   /**
@@ -72,11 +69,8 @@ final class ExpiryEvidence {
     if (spec.isExpired(wallMillis)) {
       return peersWithTime(task, task.target().equals(Optional.of(node.self)))
           .map(peer -> clockOf(peer, wallMillis))
-          .anyMatch(
-              time ->
-                  time >= createdMillis
-                      && !spec.isExpired(time)
-                      && time < wallMillis - MARGIN_MILLIS);
+          .anyMatch(time ->
+              time >= createdMillis && !spec.isExpired(time) && time < wallMillis - MARGIN_MILLIS);
     }
     // A third node's clock holds a task back only if this node's clock is known to be behind the
     // creator's.
@@ -101,10 +95,9 @@ final class ExpiryEvidence {
    */
   boolean reportsExpiredSince(TaskView task, long sinceWallMillis) {
     return peersWithTime(task, false)
-        .anyMatch(
-            peer ->
-                peer.lastSeenWallMillis() > sinceWallMillis
-                    && task.spec().isExpired(reportedMillis(peer) - MARGIN_MILLIS));
+        .anyMatch(peer ->
+            peer.lastSeenWallMillis() > sinceWallMillis
+                && task.spec().isExpired(reportedMillis(peer) - MARGIN_MILLIS));
   }
 
   /**
@@ -114,10 +107,9 @@ final class ExpiryEvidence {
   Stream<ClockNotes.Answer> usableAnswers(TaskView task) {
     return ClockNotes.answers(task)
         .filter(answer -> node.ledger.isVerified(answer.entry()))
-        .filter(
-            answer ->
-                task.spec().notAfterSeconds() == 0
-                    || answer.wallMillis() >= earliestMillis(task.create()));
+        .filter(answer ->
+            task.spec().notAfterSeconds() == 0
+                || answer.wallMillis() >= earliestMillis(task.create()));
   }
 
   /**
@@ -128,9 +120,8 @@ final class ExpiryEvidence {
     return node.board.presentPeers(node.now.wallMillis()).stream()
         .filter(node.board::isHeardDirectly)
         .flatMap(author -> node.board.peer(author).stream())
-        .anyMatch(
-            peer ->
-                peer.report().isPresent() && reportedMillis(peer) >= creatorMillis - MARGIN_MILLIS);
+        .anyMatch(peer ->
+            peer.report().isPresent() && reportedMillis(peer) >= creatorMillis - MARGIN_MILLIS);
   }
 
   /** Returns the latest time that the creator's entries, and its own or all reports, suggest. */

@@ -225,12 +225,11 @@ final class HealthReporter {
       ledgerStats.continueRefresh();
     }
     publishLedgerChanges(now);
-    documentRepairByLink.forEach(
-        (link, repair) -> {
-          if (now.monoMillis() >= repair.dueMono()) {
-            publish(link, report, now.monoMillis());
-          }
-        });
+    documentRepairByLink.forEach((link, repair) -> {
+      if (now.monoMillis() >= repair.dueMono()) {
+        publish(link, report, now.monoMillis());
+      }
+    });
     if (now.monoMillis() >= dueMono()) {
       cycleRunning = true;
       cycleStartMono = now.monoMillis();

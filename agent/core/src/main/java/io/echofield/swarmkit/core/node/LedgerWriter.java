@@ -163,10 +163,9 @@ final class LedgerWriter {
       }
       bundle
           .heads()
-          .forEach(
-              heads ->
-                  node.engine.onBundleHeads(
-                      bundle.link(), bundle.exporter(), heads, node.now.monoMillis()));
+          .forEach(heads ->
+              node.engine.onBundleHeads(
+                  bundle.link(), bundle.exporter(), heads, node.now.monoMillis()));
     }
   }
 

@@ -72,9 +72,8 @@ final class LostResults {
     return node.ledger.reader().live(task.id().key()).stream()
         .map(StoredEntry::entry)
         .filter(entry -> ordersAttempt(entry, task))
-        .allMatch(
-            entry ->
-                isEarlierOwnLog(entry.log()) || entry.seq() <= heads.getOrDefault(entry.log(), 0L));
+        .allMatch(entry ->
+            isEarlierOwnLog(entry.log()) || entry.seq() <= heads.getOrDefault(entry.log(), 0L));
   }
 
   /** Whether an entry creates, retries or reopens a task. */

@@ -180,10 +180,9 @@ final class NextSteps {
     return folder.isEmpty()
         ? Optional.empty()
         : transfers.list().stream()
-            .filter(
-                put ->
-                    TransferKind.putsInto(put, node.self, folder.get())
-                        && unfinishedPrerequisite(put).isEmpty())
+            .filter(put ->
+                TransferKind.putsInto(put, node.self, folder.get())
+                    && unfinishedPrerequisite(put).isEmpty())
             .map(TaskView::id)
             .filter(id -> findTask(id).filter(put -> !put.isSettled()).isPresent())
             .findFirst();
@@ -222,10 +221,9 @@ final class NextSteps {
     return verdict instanceof ExecutionGate.Run run
         ? runningActions
             .blockingAction(action, run.order(), parallel)
-            .<ExecutionGate.Verdict>map(
-                other ->
-                    new ExecutionGate.Wait(
-                        WaitCode.WAIT_OTHER_ACTION.reason().with("action", other.text())))
+            .<ExecutionGate.Verdict>map(other ->
+                new ExecutionGate.Wait(
+                    WaitCode.WAIT_OTHER_ACTION.reason().with("action", other.text())))
             .orElse(verdict)
         : verdict;
   }

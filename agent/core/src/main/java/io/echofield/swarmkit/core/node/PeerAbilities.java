@@ -44,9 +44,8 @@ public final class PeerAbilities {
         .flatMap(profile -> profile.actions().stream())
         .filter(one -> one.name().equals(action))
         .findFirst()
-        .map(
-            one ->
-                one.parameters().stream().anyMatch(declared -> declared.name().equals(parameter)));
+        .map(one ->
+            one.parameters().stream().anyMatch(declared -> declared.name().equals(parameter)));
   }
 
   /** Whether a version may take files from a van or USB drive; true if it is unknown. */

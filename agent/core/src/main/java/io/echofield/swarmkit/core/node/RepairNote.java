@@ -175,13 +175,9 @@ public record RepairNote(String condition, List<String> steps, String reading, S
         .map(FIRED_PATTERN::matcher)
         .filter(Matcher::matches)
         .findFirst()
-        .map(
-            note ->
-                new RepairNote(
-                    note.group(1),
-                    List.of(note.group(2).split(", ")),
-                    note.group(4),
-                    note.group(3)));
+        .map(note ->
+            new RepairNote(
+                note.group(1), List.of(note.group(2).split(", ")), note.group(4), note.group(3)));
   }
 
   private static Stream<String> notes(TaskView task) {

@@ -266,11 +266,10 @@ final class RepairRecorder {
     String value =
         DisruptionGuard.reading(findings, name)
             // Readers of a bare name and value take the unit from the name.
-            .map(
-                reading ->
-                    reading.unit().isPresent()
-                        ? ReadingText.of(reading)
-                        : name + " " + Reading.decimal(reading.milli()))
+            .map(reading ->
+                reading.unit().isPresent()
+                    ? ReadingText.of(reading)
+                    : name + " " + Reading.decimal(reading.milli()))
             .orElse(RepairNote.unread(name));
     return Optional.ofNullable(findings.reasons().get(name))
         .map(reason -> value + ", " + reason)
@@ -409,10 +408,9 @@ final class RepairRecorder {
     List<ActionName> steps = episode.rule().steps();
     return steps.stream()
         .skip(episode.state().step() + 1)
-        .anyMatch(
-            step ->
-                gate.precautions(step).makesChanges()
-                    && gate.whyPassive(episode.rule().name(), step).isEmpty());
+        .anyMatch(step ->
+            gate.precautions(step).makesChanges()
+                && gate.whyPassive(episode.rule().name(), step).isEmpty());
   }
 
   /** Called when this node permanently refuses an episode's action. */

@@ -149,9 +149,8 @@ final class RepairTasks {
   void cancel(TaskKey key, String reason, LedgerWriter writer) {
     node.ledger
         .task(key)
-        .ifPresent(
-            task ->
-                TaskSteps.cancel(task, reason)
-                    .ifPresent(body -> writer.writeOwn(task.id().bytes(), body)));
+        .ifPresent(task ->
+            TaskSteps.cancel(task, reason)
+                .ifPresent(body -> writer.writeOwn(task.id().bytes(), body)));
   }
 }

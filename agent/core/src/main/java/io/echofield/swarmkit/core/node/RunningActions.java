@@ -80,21 +80,17 @@ final class RunningActions {
    */
   private Optional<TaskKey> findTask(Job.RunAction job) {
     return ownTask(job)
-        .or(
-            () ->
-                dueTasks.keys(job.action(), true).stream()
-                    .filter(key -> job.isScript() && !isRunning(key))
-                    .flatMap(key -> node.ledger.task(key).stream())
-                    .filter(
-                        task ->
-                            task.creator().equals(node.self)
-                                && task.body().action().equals(job.action()))
-                    .filter(
-                        task ->
-                            task.phase() == Phase.RUNNING && task.gen() == 0 && task.term() == 1)
-                    .filter(task -> ScheduleNote.schedule(task).isPresent())
-                    .map(task -> task.id().key())
-                    .findFirst());
+        .or(() ->
+            dueTasks.keys(job.action(), true).stream()
+                .filter(key -> job.isScript() && !isRunning(key))
+                .flatMap(key -> node.ledger.task(key).stream())
+                .filter(task ->
+                    task.creator().equals(node.self) && task.body().action().equals(job.action()))
+                .filter(
+                    task -> task.phase() == Phase.RUNNING && task.gen() == 0 && task.term() == 1)
+                .filter(task -> ScheduleNote.schedule(task).isPresent())
+                .map(task -> task.id().key())
+                .findFirst());
   }
 
   /** Returns the task of a scheduled run, creating it if necessary; empty if the run has ended. */
@@ -120,10 +116,9 @@ final class RunningActions {
                 .flatMap(node.ledger::task)
                 .filter(task -> task.target().isEmpty())
                 .filter(task -> !task.holder().equals(Optional.of(node.self)))
-                .map(
-                    task ->
-                        writeRunningTask(
-                            run, task.spec().parameters(), describeDuplicateRun(run), writer));
+                .map(task ->
+                    writeRunningTask(
+                        run, task.spec().parameters(), describeDuplicateRun(run), writer));
       }
     }
   }

@@ -126,10 +126,9 @@ public record StalledTask(
           node.ledger()
               .task(key)
               .filter(task -> task.accepted() && task.isSettled() && !isFetch(task))
-              .filter(
-                  task ->
-                      node.failureDates().failedMillis(task) >= failedAfterMillis
-                          || ScheduleNote.isFailing(node, task))
+              .filter(task ->
+                  node.failureDates().failedMillis(task) >= failedAfterMillis
+                      || ScheduleNote.isFailing(node, task))
               .filter(task -> !isInteractiveCommand(node, task))
               .flatMap(task -> of(node, Kind.FAILED, task));
       orders.add(found.flatMap(StalledTask::group).orElse(key));

@@ -173,12 +173,11 @@ final class TaskRunner {
    */
   void recheckSettlingClaims() {
     leases.unstartedTasks().stream()
-        .filter(
-            key ->
-                waitingTasks
-                    .waitReason(key)
-                    .filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS))
-                    .isPresent())
+        .filter(key ->
+            waitingTasks
+                .waitReason(key)
+                .filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS))
+                .isPresent())
         .forEach(dueTasks::enqueue);
   }
 
@@ -200,12 +199,10 @@ final class TaskRunner {
   private Optional<TaskView> findActionable(TaskKey key) {
     return node.ledger
         .task(key)
-        .filter(
-            task ->
-                task.isSettled()
-                    ? Cancelling.awaitsEndReport(task)
-                        && task.holder().equals(Optional.of(node.self))
-                    : isRelevant(task));
+        .filter(task ->
+            task.isSettled()
+                ? Cancelling.awaitsEndReport(task) && task.holder().equals(Optional.of(node.self))
+                : isRelevant(task));
   }
 
   private void markDue(TaskView task) {
@@ -321,14 +318,13 @@ final class TaskRunner {
   Optional<RunningActions.Run> onJobFinished(TaskKey job, int gen, int term) {
     Optional<RunningActions.Run> run = runningActions.end(job, gen, term);
     run.flatMap(RunningActions.Run::task)
-        .ifPresent(
-            key -> {
-              leases.drop(key);
-              dueTasks.enqueue(key);
-              if (!dueTasks.contains(key)) {
-                claims.drop(key);
-              }
-            });
+        .ifPresent(key -> {
+          leases.drop(key);
+          dueTasks.enqueue(key);
+          if (!dueTasks.contains(key)) {
+            claims.drop(key);
+          }
+        });
     return run;
   }
 
@@ -609,10 +605,8 @@ final class TaskRunner {
       leases.drop(key);
       node.ledger
           .task(key)
-          .ifPresent(
-              task ->
-                  TaskSteps.release(task, node.self)
-                      .ifPresent(life -> stepWriter.write(task, life)));
+          .ifPresent(task ->
+              TaskSteps.release(task, node.self).ifPresent(life -> stepWriter.write(task, life)));
     }
   }
 

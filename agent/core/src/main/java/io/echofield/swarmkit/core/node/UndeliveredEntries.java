@@ -54,9 +54,8 @@ final class UndeliveredEntries {
         own.stream()
             .filter(
                 each -> floor.forgets(each.entry()) && (stays || mayBeUndelivered(each, stored)))
-            .filter(
-                each ->
-                    !each.entry().body().requiresSignature() || node.ledger.hasValidSignature(each))
+            .filter(each ->
+                !each.entry().body().requiresSignature() || node.ledger.hasValidSignature(each))
             .toList();
     boolean reopened =
         own.stream()
@@ -99,10 +98,9 @@ final class UndeliveredEntries {
   private long endArrival(LogId log) {
     return LogState.of(node.self, node.ledger.logs()).stream()
         .flatMap(own -> node.ledger.reader().log(own.log(), 1, 1, 1).stream())
-        .filter(
-            first ->
-                first.entry().body() instanceof Body.EpochStart start
-                    && start.earlier().stream().anyMatch(end -> end.epoch() == log.epoch()))
+        .filter(first ->
+            first.entry().body() instanceof Body.EpochStart start
+                && start.earlier().stream().anyMatch(end -> end.epoch() == log.epoch()))
         .mapToLong(StoredEntry::arrival)
         .min()
         .orElse(Long.MAX_VALUE);
@@ -120,14 +118,13 @@ final class UndeliveredEntries {
     fields.put("status", task.status().word());
     fields.put("task", task.id().toString());
     task.target()
-        .ifPresent(
-            target ->
-                fields.put(
-                    "on",
-                    node.roster
-                        .member(target)
-                        .map(member -> member.name().text())
-                        .orElse(target.toString())));
+        .ifPresent(target ->
+            fields.put(
+                "on",
+                node.roster
+                    .member(target)
+                    .map(member -> member.name().text())
+                    .orElse(target.toString())));
     String parameters =
         task.spec().parameters().entrySet().stream()
             .map(each -> " " + each.getKey() + "=" + each.getValue())

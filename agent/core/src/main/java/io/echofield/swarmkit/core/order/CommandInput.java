@@ -39,12 +39,9 @@ public record CommandInput(Bytes file, int size, boolean meteredAccepted) {
   public static Optional<CommandInput> of(Map<String, String> parameters) {
     return Optional.of(VALUE_PATTERN.matcher(parameters.getOrDefault(PARAMETER, NONE)))
         .filter(Matcher::matches)
-        .map(
-            form ->
-                new CommandInput(
-                    Bytes.ofHex(form.group(1)),
-                    Integer.parseInt(form.group(2)),
-                    form.group(3) != null))
+        .map(form ->
+            new CommandInput(
+                Bytes.ofHex(form.group(1)), Integer.parseInt(form.group(2)), form.group(3) != null))
         .filter(input -> input.size <= BYTES_MAX);
   }
 

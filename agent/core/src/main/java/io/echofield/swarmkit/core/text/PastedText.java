@@ -44,9 +44,7 @@ public final class PastedText {
         .results()
         .map(found -> found.group().codePointAt(0))
         .findFirst()
-        .map(
-            code ->
-                Texts.format(
-                    "U+%04X (%s)", code, Character.getName(code).toLowerCase(Locale.ROOT)));
+        .map(code ->
+            Texts.format("U+%04X (%s)", code, Character.getName(code).toLowerCase(Locale.ROOT)));
   }
 }

@@ -21,10 +21,8 @@ public record CarrierRow(Optional<String> van, Optional<String> since, boolean c
             .sorted(
                 Comparator.comparing((Carriers.Loaded one) -> !one.complete())
                     .thenComparingLong(Carriers.Loaded::sinceMillis))
-            .map(
-                one ->
-                    new CarrierRow(
-                        one.van(), Documents.knownTime(one.sinceMillis()), one.complete()))
+            .map(one ->
+                new CarrierRow(one.van(), Documents.knownTime(one.sinceMillis()), one.complete()))
             .toList();
     return rows.isEmpty() ? Optional.empty() : Optional.of(rows);
   }

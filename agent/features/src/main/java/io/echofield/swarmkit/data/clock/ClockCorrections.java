@@ -207,11 +207,10 @@ public final class ClockCorrections {
             span -> span.isPlausible() && Math.abs(span.bootMillis - bootMillis) < AGREEMENT_MILLIS)
         .findFirst()
         .filter(span -> span.state != State.CONFIRMED)
-        .ifPresent(
-            span -> {
-              span.state = State.CONFIRMED;
-              correct();
-            });
+        .ifPresent(span -> {
+          span.state = State.CONFIRMED;
+          correct();
+        });
   }
 
   /** Dates each open span by the next confirmed one, or else by the newest plausible one. */
@@ -249,11 +248,10 @@ public final class ClockCorrections {
   public boolean isByPresentClock(long run, long number) {
     return wallMinusMono.isPresent()
         && spanOf(run, number)
-            .filter(
-                span ->
-                    span.state != State.CLOSED
-                        && !isStep(
-                            span.bootMillis + span.correctionMillis - spans.element().bootMillis))
+            .filter(span ->
+                span.state != State.CLOSED
+                    && !isStep(
+                        span.bootMillis + span.correctionMillis - spans.element().bootMillis))
             .isPresent();
   }
 

@@ -43,11 +43,10 @@ public final class FileLosses {
   /** Whether some losses have a later state of this one, from which no file was taken out. */
   public static boolean isIncluded(FileLoss earlier, List<FileLoss> losses) {
     return losses.stream()
-        .anyMatch(
-            later ->
-                isSameCount(later, earlier)
-                    && later.getFiles() >= earlier.getFiles()
-                    && coversPeriod(later, earlier));
+        .anyMatch(later ->
+            isSameCount(later, earlier)
+                && later.getFiles() >= earlier.getFiles()
+                && coversPeriod(later, earlier));
   }
 
   public static boolean coversPeriod(FileLoss outer, FileLoss inner) {

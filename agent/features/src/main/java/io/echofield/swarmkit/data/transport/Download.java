@@ -222,27 +222,26 @@ public abstract class Download {
   final void receive(Content content, RequestWindow window, long nowMillis) {
     window.markActive(nowMillis);
     losses = 0;
-    runOrFail(
-        () -> {
-          if (content instanceof Part part) {
-            // A part that does not expand counts as lost.
-            Optional<Bytes> bytes = part.content();
-            if (bytes.isPresent()) {
-              window.onPartReceived(
-                  stream,
-                  part.round(),
-                  part.offset(),
-                  bytes.get().size(),
-                  part.bytes().size(),
-                  nowMillis);
-              onPart(new Part(part.round(), part.offset(), bytes.get()), nowMillis);
-            }
-          } else if (content instanceof Offer offer) {
-            onOffer(offer, window);
-          } else if (content instanceof Refusal reason) {
-            onRefusal(reason, window, nowMillis);
-          }
-        });
+    runOrFail(() -> {
+      if (content instanceof Part part) {
+        // A part that does not expand counts as lost.
+        Optional<Bytes> bytes = part.content();
+        if (bytes.isPresent()) {
+          window.onPartReceived(
+              stream,
+              part.round(),
+              part.offset(),
+              bytes.get().size(),
+              part.bytes().size(),
+              nowMillis);
+          onPart(new Part(part.round(), part.offset(), bytes.get()), nowMillis);
+        }
+      } else if (content instanceof Offer offer) {
+        onOffer(offer, window);
+      } else if (content instanceof Refusal reason) {
+        onRefusal(reason, window, nowMillis);
+      }
+    });
   }
 
   private void onRefusal(Refusal reason, RequestWindow window, long nowMillis) throws IOException {
@@ -321,14 +320,13 @@ public abstract class Download {
 
   /** Verifies the next piece of the partial file left by an earlier attempt. */
   final void check(long nowMillis) {
-    runOrFail(
-        () -> {
-          if (isChecking()) {
-            progressMillis = nowMillis;
-            checked = file.get().check();
-            publishIfComplete();
-          }
-        });
+    runOrFail(() -> {
+      if (isChecking()) {
+        progressMillis = nowMillis;
+        checked = file.get().check();
+        publishIfComplete();
+      }
+    });
   }
 
   /**
@@ -352,13 +350,12 @@ public abstract class Download {
       return false;
     } else {
       Bytes bytes = content.read(written, (int) Math.min(CARRIED_STEP_BYTES, to - written));
-      runOrFail(
-          () -> {
-            if (!file.orElseThrow().append(bytes)) {
-              throw new IOException(CHANGED);
-            }
-            publishIfComplete();
-          });
+      runOrFail(() -> {
+        if (!file.orElseThrow().append(bytes)) {
+          throw new IOException(CHANGED);
+        }
+        publishIfComplete();
+      });
     }
     return end.isEmpty();
   }

@@ -70,9 +70,8 @@ final class PieceDownload extends Download {
     }
     return refusal()
         .filter(reason -> reason == Refusal.METERED || reason == Refusal.BUDGET)
-        .map(
-            reason ->
-                reason == Refusal.METERED ? FetchResult.Kind.METERED : FetchResult.Kind.BUDGET);
+        .map(reason ->
+            reason == Refusal.METERED ? FetchResult.Kind.METERED : FetchResult.Kind.BUDGET);
   }
 
   @Override

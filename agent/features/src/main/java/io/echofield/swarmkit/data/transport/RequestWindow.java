@@ -186,11 +186,10 @@ final class RequestWindow {
     SentRequest request = new SentRequest(stream, round, offset, length, nowMillis);
     request.isInBurst =
         outstanding.stream()
-            .allMatch(
-                one ->
-                    one.isInBurst
-                        && one.missing == one.length
-                        && nowMillis - one.millis < QUEUE_MILLIS);
+            .allMatch(one ->
+                one.isInBurst
+                    && one.missing == one.length
+                    && nowMillis - one.millis < QUEUE_MILLIS);
     request.reservations.add(Reservation.take(sourceLimit, length));
     request.reservations.add(Reservation.take(silent ? new Limit() : link, length));
     outstanding.add(request);

@@ -107,11 +107,10 @@ public final class Sender implements AutoCloseable {
     int bytes =
         MESSAGE_OVERHEAD_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
     if (capacity.tryAcquire(bytes)) {
-      executor.execute(
-          () -> {
-            capacity.release(bytes);
-            run(work);
-          });
+      executor.execute(() -> {
+        capacity.release(bytes);
+        run(work);
+      });
     }
   }
 

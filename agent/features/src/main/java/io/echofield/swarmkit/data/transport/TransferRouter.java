@@ -120,12 +120,11 @@ public final class TransferRouter {
         && wire.decode(packet.payload()) instanceof Decoded.Accepted<TransferMessage> decoded) {
       TransferMessage message = decoded.value();
       link(link)
-          .ifPresent(
-              from ->
-                  put(
-                      returnHopByNode,
-                      message.from(),
-                      new NextHop(Optional.of(from), packet.writer().get(), false)));
+          .ifPresent(from ->
+              put(
+                  returnHopByNode,
+                  message.from(),
+                  new NextHop(Optional.of(from), packet.writer().get(), false)));
       deliver(message);
     }
   }
@@ -166,12 +165,11 @@ public final class TransferRouter {
   public static Optional<Hop> likelyHop(Author to, SwarmNode core, NodeDriver driver) {
     Predicate<LinkName> usable = name -> link(name, driver).isPresent();
     return hop(to, core, driver)
-        .or(
-            () ->
-                Hops.formerHop(
-                    to,
-                    core,
-                    member -> core.formerHopTo(member, usable).map(hop -> byTopic(hop, member))));
+        .or(() ->
+            Hops.formerHop(
+                to,
+                core,
+                member -> core.formerHopTo(member, usable).map(hop -> byTopic(hop, member))));
   }
 
   /** A packet reaches a metered member by its own topic, not by a feed. */
@@ -197,12 +195,9 @@ public final class TransferRouter {
   private Optional<NextHop> nextHop(Author member, SwarmNode core) {
     return likelyHop(member, core, driver.get())
         .filter(hop -> link(hop.link()).isPresent() && NodeId.isLegal(core.nameOf(hop.next())))
-        .map(
-            hop ->
-                new NextHop(
-                    link(hop.link()),
-                    new NodeId(core.nameOf(hop.next())),
-                    core.isSlowToReach(member)));
+        .map(hop ->
+            new NextHop(
+                link(hop.link()), new NodeId(core.nameOf(hop.next())), core.isSlowToReach(member)));
   }
 
   /** Returns the route for a reply to a member. */
@@ -232,10 +227,9 @@ public final class TransferRouter {
         dataUse
             .usageOf(nextHop.link().get().name())
             .filter(use -> use.remainingBytes().isPresent())
-            .filter(
-                use ->
-                    use.remainingBytes().getAsLong() - needed
-                        < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_DIVISOR)
+            .filter(use ->
+                use.remainingBytes().getAsLong() - needed
+                    < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_DIVISOR)
             .isPresent();
     return overBudget ? Optional.of(Refusal.BUDGET) : Optional.empty();
   }

@@ -369,9 +369,8 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     List<DestinationWorker> all = defaultWorkers();
     List<CompletableFuture<Map<String, Object>>> answers =
         all.stream()
-            .map(
-                worker ->
-                    CompletableFuture.supplyAsync(() -> testDestination(worker, alert), threads))
+            .map(worker ->
+                CompletableFuture.supplyAsync(() -> testDestination(worker, alert), threads))
             .toList();
     List<Map<String, Object>> rows = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {

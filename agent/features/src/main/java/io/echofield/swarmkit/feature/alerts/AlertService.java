@@ -158,9 +158,8 @@ public final class AlertService implements AutoCloseable {
     if (declarations.isPresent()) {
       Availability current = presence.get();
       List<Command> missing =
-          timedNode.queryUntilReady(
-              swarmNode ->
-                  declarations.get().findMissing(swarmNode, dispatcher.hasDestinations(), current));
+          timedNode.queryUntilReady(swarmNode ->
+              declarations.get().findMissing(swarmNode, dispatcher.hasDestinations(), current));
       boolean done = true;
       for (Command each : missing) {
         done &= timedNode.write(each);
@@ -173,11 +172,8 @@ public final class AlertService implements AutoCloseable {
     collectResult();
     OptionalLong open = dispatcher.reachableSinceNanos();
     AlertPlan plan =
-        timedNode.queryUntilReady(
-            swarmNode ->
-                watch.catchUp(swarmNode)
-                    ? Optional.of(planAlerts(swarmNode, open))
-                    : Optional.empty());
+        timedNode.queryUntilReady(swarmNode ->
+            watch.catchUp(swarmNode) ? Optional.of(planAlerts(swarmNode, open)) : Optional.empty());
     Instant now = Instant.now();
     file.write(watch.pendingIncidents());
     for (var record : plan.records().entrySet()) {

@@ -73,13 +73,9 @@ public final class HeartbeatService implements AutoCloseable {
     Optional<HeartbeatService> started =
         options
             .heartbeatUrl()
-            .map(
-                url ->
-                    new HeartbeatService(
-                        url,
-                        new HeartbeatCall(options.proxies()),
-                        canSendAlerts,
-                        System::nanoTime));
+            .map(url ->
+                new HeartbeatService(
+                    url, new HeartbeatCall(options.proxies()), canSendAlerts, System::nanoTime));
     started.ifPresent(each -> each.schedule(INITIAL_DELAY));
     return started;
   }

@@ -128,11 +128,10 @@ final class IncidentTexts {
     AlertedMachine first = alert.machines().get(0);
     return criticalReadings(first, Incident.readings(alert.subject())).stream()
         .limit(1)
-        .filter(
-            reading ->
-                Resource.of(reading.name()).isPresent()
-                    || ReadingReasons.isFileLoss(reading)
-                    || CollectReading.kindOf(reading).isPresent())
+        .filter(reading ->
+            Resource.of(reading.name()).isPresent()
+                || ReadingReasons.isFileLoss(reading)
+                || CollectReading.kindOf(reading).isPresent())
         .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
         .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
         .map(next -> next.replaceFirst("\\.$", ""))
@@ -363,12 +362,11 @@ final class IncidentTexts {
         .machines()
         .get(0)
         .carriedMillis()
-        .map(
-            millis ->
-                ", as of %s (%s ago)"
-                    .formatted(
-                        times.format(Instant.ofEpochMilli(millis), now),
-                        Spans.approximate(Math.max(0, now.toEpochMilli() - millis))));
+        .map(millis ->
+            ", as of %s (%s ago)"
+                .formatted(
+                    times.format(Instant.ofEpochMilli(millis), now),
+                    Spans.approximate(Math.max(0, now.toEpochMilli() - millis))));
   }
 
   private String formatStartTime(DueAlert alert, Instant now) {

@@ -53,10 +53,8 @@ final class PendingIncidentsFile {
     try {
       SortedMap<Author, Long> machines = new TreeMap<>();
       ((Map<?, ?>) document.get("machines"))
-          .forEach(
-              (machine, back) ->
-                  machines.put(
-                      new Author(Bytes.ofHex((String) machine)), ((Number) back).longValue()));
+          .forEach((machine, back) ->
+              machines.put(new Author(Bytes.ofHex((String) machine)), ((Number) back).longValue()));
       return Optional.of(
               new PendingIncident(
                   (String) document.get("number"),

@@ -108,15 +108,14 @@ public final class CarryCalls implements AgentCalls {
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
     boolean readable = arguments.optionalText("key_id").isEmpty() || key(arguments).isPresent();
     BundleMaker maker =
-        client.query(
-            node ->
-                new BundleMaker(
-                    node.nameOf(author),
-                    readable,
-                    membershipState(node, author),
-                    node.roster().isOpen()
-                        ? Optional.empty()
-                        : node.roster().publicKey(author).map(Bytes::hex)));
+        client.query(node ->
+            new BundleMaker(
+                node.nameOf(author),
+                readable,
+                membershipState(node, author),
+                node.roster().isOpen()
+                    ? Optional.empty()
+                    : node.roster().publicKey(author).map(Bytes::hex)));
     return Documents.of("sync.maker", maker).ok();
   }
 
@@ -188,9 +187,8 @@ public final class CarryCalls implements AgentCalls {
         entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
     return items.isEmpty()
         ? items
-        : client.query(
-            node ->
-                items.stream().filter(entry -> node.roster().hasValidSignature(entry)).toList());
+        : client.query(node ->
+            items.stream().filter(entry -> node.roster().hasValidSignature(entry)).toList());
   }
 
   private static long countNew(SwarmNode node, List<Entry> entries) {
@@ -227,11 +225,10 @@ public final class CarryCalls implements AgentCalls {
         next = 0;
         break;
       }
-      client.run(
-          node ->
-              entries.stream()
-                  .filter(entry -> !node.hasConfirmed(peer, entry))
-                  .forEach(entry -> lacking.add(entry.arrival())));
+      client.run(node ->
+          entries.stream()
+              .filter(entry -> !node.hasConfirmed(peer, entry))
+              .forEach(entry -> lacking.add(entry.arrival())));
       next = entries.get(entries.size() - 1).arrival();
     }
     return Documents.of(

@@ -139,14 +139,13 @@ final class DriveVisit {
       throws DriveAccess.HungException {
     try {
       boolean unused =
-          access.call(
-              () -> {
-                boolean isMounted = medium.contains(medium.mountPoint());
-                if (isMounted) {
-                  result.writeTo(medium.mountPoint(), node.name(), Instant.now());
-                }
-                return isMounted;
-              });
+          access.call(() -> {
+            boolean isMounted = medium.contains(medium.mountPoint());
+            if (isMounted) {
+              result.writeTo(medium.mountPoint(), node.name(), Instant.now());
+            }
+            return isMounted;
+          });
     } catch (DriveAccess.HungException e) {
       throw e;
     } catch (IOException e) {

@@ -94,12 +94,11 @@ public final class Inboxes {
     CompletableFuture<Void> unused =
         all.completeOnTimeout(null, POLL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     all.join();
-    polls.forEach(
-        (link, poll) -> {
-          if (!poll.isDone()) {
-            link.markUnknown();
-          }
-        });
+    polls.forEach((link, poll) -> {
+      if (!poll.isDone()) {
+        link.markUnknown();
+      }
+    });
   }
 
   /** Whether some files did not fit onto a medium of the link with this name. */

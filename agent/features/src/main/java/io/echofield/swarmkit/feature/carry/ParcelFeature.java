@@ -185,11 +185,10 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
       van = Optional.of(new VanRunner(node, transfers, limit));
       Future<?> unused =
           node.driver()
-              .query(
-                  core -> {
-                    look(core);
-                    return true;
-                  });
+              .query(core -> {
+                look(core);
+                return true;
+              });
     }
   }
 
@@ -283,14 +282,11 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
 
   private Set<Author> nearOnes(Set<Author> members) {
     return node.client()
-        .query(
-            core ->
-                members.stream()
-                    .filter(
-                        member ->
-                            core.roster().member(member).isEmpty()
-                                || transfers.isNear(member, core))
-                    .collect(Collectors.toSet()));
+        .query(core ->
+            members.stream()
+                .filter(member ->
+                    core.roster().member(member).isEmpty() || transfers.isNear(member, core))
+                .collect(Collectors.toSet()));
   }
 
   private synchronized Optional<VanStops> stops() {

@@ -137,16 +137,15 @@ final class SyncCalls {
   static List<Map<String, Object>> stoppedRows(
       Map<LinkName, Path> stored, List<Map<String, Object>> links) {
     List<Map<String, Object>> rows = new ArrayList<>();
-    stored.forEach(
-        (name, folder) -> {
-          Row row = new Row().with("name", name.text()).with("kind", "inbox");
-          row.put("address", folder.toString());
-          row.with("state", LinkRow.DOWN)
-              .with("reason", LinkRow.NO_AGENT)
-              .with("next", LinkRow.START_COMMAND);
-          links.stream().filter(link -> name.text().equals(link.get("name"))).forEach(row::putAll);
-          rows.add(row);
-        });
+    stored.forEach((name, folder) -> {
+      Row row = new Row().with("name", name.text()).with("kind", "inbox");
+      row.put("address", folder.toString());
+      row.with("state", LinkRow.DOWN)
+          .with("reason", LinkRow.NO_AGENT)
+          .with("next", LinkRow.START_COMMAND);
+      links.stream().filter(link -> name.text().equals(link.get("name"))).forEach(row::putAll);
+      rows.add(row);
+    });
     return rows;
   }
 

@@ -237,11 +237,8 @@ final class CollectEnvironment implements NoteSender {
   Optional<VerifiedNote> verify(Author author, Bytes signed) {
     return node.client()
         .query(core -> core.roster().member(author))
-        .flatMap(
-            member ->
-                codec
-                    .decode(member.publicKey(), signed)
-                    .map(note -> new VerifiedNote(member, note)));
+        .flatMap(member ->
+            codec.decode(member.publicKey(), signed).map(note -> new VerifiedNote(member, note)));
   }
 
   Map<Author, NodeId> members() {

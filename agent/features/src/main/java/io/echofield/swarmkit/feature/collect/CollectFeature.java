@@ -86,11 +86,10 @@ final class CollectFeature implements Feature {
   private void followSoon() {
     Future<?> unused =
         node.driver()
-            .query(
-                core -> {
-                  follow(core);
-                  return true;
-                });
+            .query(core -> {
+              follow(core);
+              return true;
+            });
   }
 
   /**
@@ -187,12 +186,11 @@ final class CollectFeature implements Feature {
     return service
         .flatMap(active -> active.runner(name))
         .map(runner -> runner.options().kind())
-        .or(
-            () ->
-                settings.current().get(CollectModule.SOURCES).stream()
-                    .filter(source -> source.name().equals(name))
-                    .map(SourceSetting::kind)
-                    .findFirst());
+        .or(() ->
+            settings.current().get(CollectModule.SOURCES).stream()
+                .filter(source -> source.name().equals(name))
+                .map(SourceSetting::kind)
+                .findFirst());
   }
 
   /** Returns the service, and starts it if necessary; empty if the node is stopped. */

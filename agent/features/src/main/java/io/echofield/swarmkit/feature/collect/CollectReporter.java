@@ -85,11 +85,10 @@ final class CollectReporter implements Feature, ExecutionHook {
     List<SourceLoss> losses = status.losses();
     Set<String> members =
         node.client()
-            .query(
-                core ->
-                    core.roster().members().stream()
-                        .map(member -> member.name().text())
-                        .collect(Collectors.toCollection(HashSet::new)));
+            .query(core ->
+                core.roster().members().stream()
+                    .map(member -> member.name().text())
+                    .collect(Collectors.toCollection(HashSet::new)));
     // An open swarm has no members, and a node may learn of its removal without a new roster.
     if (node.api().isRemoved()) {
       members.remove(status.self());

@@ -65,10 +65,8 @@ final class LossNotifier implements AutoCloseable {
             .acknowledgedExtent(key, loss.subject())
             .flatMap(LossExtent::parse)
             .filter(extent -> isCurrent || extent.equals(loss.extent()))
-            .ifPresent(
-                extent ->
-                    found.merge(
-                        loss, extent, (one, other) -> one.covers(loss.extent()) ? one : other));
+            .ifPresent(extent ->
+                found.merge(loss, extent, (one, other) -> one.covers(loss.extent()) ? one : other));
       }
     }
     return found;

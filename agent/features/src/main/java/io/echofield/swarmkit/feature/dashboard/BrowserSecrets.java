@@ -53,9 +53,8 @@ final class BrowserSecrets {
             .map(cookie -> cookie.substring(start.length()));
     Optional<String> valid =
         Stream.concat(fromHeaders(exchange).stream(), kept).filter(isValid).findFirst();
-    valid.ifPresent(
-        secret ->
-            exchange.getResponseHeaders().add("Set-Cookie", start + secret + COOKIE_ATTRIBUTES));
+    valid.ifPresent(secret ->
+        exchange.getResponseHeaders().add("Set-Cookie", start + secret + COOKIE_ATTRIBUTES));
     return valid;
   }
 }

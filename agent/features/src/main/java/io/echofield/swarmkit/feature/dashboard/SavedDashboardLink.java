@@ -17,10 +17,8 @@ public record SavedDashboardLink(ReaderKey key, int port) {
     return file(dataDir)
         .readText(text -> text.lines().toList())
         .filter(lines -> lines.size() == 2)
-        .flatMap(
-            lines ->
-                ReaderKey.of(lines.get(0))
-                    .map(key -> new SavedDashboardLink(key, port(lines.get(1)))))
+        .flatMap(lines ->
+            ReaderKey.of(lines.get(0)).map(key -> new SavedDashboardLink(key, port(lines.get(1)))))
         .orElseGet(() -> new SavedDashboardLink(ReaderKey.random(), 0));
   }
 

@@ -179,13 +179,12 @@ final class SseBroadcaster implements AutoCloseable {
   private static Object withoutVolatileFields(Object value) {
     if (value instanceof Map<?, ?> fields) {
       List<Object> kept = new ArrayList<>();
-      fields.forEach(
-          (name, each) -> {
-            if (!VOLATILE_FIELDS.contains(name)) {
-              kept.add(name);
-              kept.add(withoutVolatileFields(each));
-            }
-          });
+      fields.forEach((name, each) -> {
+        if (!VOLATILE_FIELDS.contains(name)) {
+          kept.add(name);
+          kept.add(withoutVolatileFields(each));
+        }
+      });
       return kept;
     }
     return value instanceof List<?> list

@@ -50,11 +50,10 @@ public final class CausesFile {
         .forEach(
             (key, spell) -> saved.periods().put((String) key, parseStatePeriod((List<?>) spell)));
     ((Map<?, ?>) document.get("last_links"))
-        .forEach(
-            (key, link) ->
-                saved
-                    .lastLinks()
-                    .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
+        .forEach((key, link) ->
+            saved
+                .lastLinks()
+                .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
     return saved;
   }
 
@@ -85,9 +84,8 @@ public final class CausesFile {
     Map<String, Object> states = new TreeMap<>();
     saved
         .periods()
-        .forEach(
-            (key, one) ->
-                states.put(key, List.of(one.state(), one.sinceMillis(), one.startObserved())));
+        .forEach((key, one) ->
+            states.put(key, List.of(one.state(), one.sinceMillis(), one.startObserved())));
     Map<String, Object> links = new TreeMap<>();
     saved.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
     Map<String, Object> document = new TreeMap<>(Map.of("states", states, "last_links", links));

@@ -118,13 +118,12 @@ public final class EventFeed {
       }
     }
     Set<String> names = nodes.stream().map(NodeRow::node).collect(Collectors.toSet());
-    stateByMachine.forEach(
-        (machine, before) -> {
-          if (!names.contains(machine.node())) {
-            Row event = event("machine").with("node", machine.node()).with("state", "removed");
-            events.add(event.with("before", before));
-          }
-        });
+    stateByMachine.forEach((machine, before) -> {
+      if (!names.contains(machine.node())) {
+        Row event = event("machine").with("node", machine.node()).with("state", "removed");
+        events.add(event.with("before", before));
+      }
+    });
     return now;
   }
 

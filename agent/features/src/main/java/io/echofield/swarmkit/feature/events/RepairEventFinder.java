@@ -59,9 +59,8 @@ final class RepairEventFinder {
         task.filter(TaskView::accepted)
             .filter(view -> view.creator().equals(entry.author()))
             .flatMap(RepairNote::of);
-    return rule.flatMap(
-        note ->
-            toEvent(entry, task.get(), note, node).map(event -> event.withRule(note.condition())));
+    return rule.flatMap(note ->
+        toEvent(entry, task.get(), note, node).map(event -> event.withRule(note.condition())));
   }
 
   private static Optional<FleetEvent> toEvent(
@@ -102,14 +101,13 @@ final class RepairEventFinder {
         cured
             .map(seen -> "%s repaired itself: %s. It used %s.".formatted(name, seen, action))
             .or(() -> back.map(seen -> "The problem of %s came back: %s.".formatted(name, seen)))
-            .orElseGet(
-                () ->
-                    "%s has a problem: %s. %s %s."
-                        .formatted(
-                            name,
-                            RepairNote.formatObservation(rule.observation()),
-                            unsure ? "Its rule calls for" : "It tries",
-                            action));
+            .orElseGet(() ->
+                "%s has a problem: %s. %s %s."
+                    .formatted(
+                        name,
+                        RepairNote.formatObservation(rule.observation()),
+                        unsure ? "Its rule calls for" : "It tries",
+                        action));
     String state;
     if (cured.isPresent()) {
       state = "done";

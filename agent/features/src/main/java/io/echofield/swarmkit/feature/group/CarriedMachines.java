@@ -82,10 +82,8 @@ final class CarriedMachines {
     Author machine = plan.machines().get(index);
     long lastSeen = node.board().peer(machine).map(Peer::lastSeenWallMillis).orElse(0L);
     Optional<TaskView> task = notes.task(index).flatMap(node.ledger()::task);
-    return task.filter(
-                one ->
-                    one.status() == TaskStatus.RUNNING
-                        && lastSeen > one.create().hlc().wallMillis())
+    return task.filter(one ->
+            one.status() == TaskStatus.RUNNING && lastSeen > one.create().hlc().wallMillis())
             .isPresent()
         && node.links().stream()
             .filter(link -> !OwnLinks.isFallback(link.name()) && !node.isRadio(link.name()))
@@ -97,17 +95,15 @@ final class CarriedMachines {
     return node.board()
         .peer(machine)
         .flatMap(Peer::report)
-        .filter(
-            report ->
-                lastEntryMillis(node, machine) - report.time().wallMillis() > REPORT_LAG_MILLIS)
+        .filter(report ->
+            lastEntryMillis(node, machine) - report.time().wallMillis() > REPORT_LAG_MILLIS)
         .isPresent();
   }
 
   private static long lastEntryMillis(SwarmNode node, Author machine) {
     return LogState.of(machine, node.ledger().logs()).stream()
-        .flatMap(
-            state ->
-                node.ledger().reader().log(state.log(), state.maxSeq(), state.maxSeq(), 1).stream())
+        .flatMap(state ->
+            node.ledger().reader().log(state.log(), state.maxSeq(), state.maxSeq(), 1).stream())
         .mapToLong(stored -> stored.entry().hlc().wallMillis())
         .max()
         .orElse(0);

@@ -118,18 +118,15 @@ final class GroupCreation {
   private Optional<GroupReader> find(String request) {
     client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     return client
-        .query(
-            node -> {
-              TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).withNode(node.self());
-              return node.ledger().index().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
-                  .flatMap(place -> node.ledger().task(place.task()).stream())
-                  .filter(
-                      head ->
-                          head.creator().equals(node.self())
-                              && request.equals(
-                                  head.body().spec().parameters().get(GroupPlan.REQUEST)))
-                  .findFirst();
-            })
+        .query(node -> {
+          TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).withNode(node.self());
+          return node.ledger().index().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
+              .flatMap(place -> node.ledger().task(place.task()).stream())
+              .filter(head ->
+                  head.creator().equals(node.self())
+                      && request.equals(head.body().spec().parameters().get(GroupPlan.REQUEST)))
+              .findFirst();
+        })
         .flatMap(head -> GroupReader.of(client, hooks, head.id().key()));
   }
 
@@ -206,9 +203,8 @@ final class GroupCreation {
   private List<Author> restrictToGroup(
       GroupReader earlier, MachineChoice choice, List<Author> machines, List<String> notices) {
     List<String> outside =
-        client.query(
-            node ->
-                machines.stream().filter(one -> !earlier.includes(one)).map(node::nameOf).toList());
+        client.query(node ->
+            machines.stream().filter(one -> !earlier.includes(one)).map(node::nameOf).toList());
     String lack = "the group " + earlier.key().brief() + " has no task for ";
     List<String> refused =
         outside.stream()
@@ -245,12 +241,11 @@ final class GroupCreation {
     TaskView own =
         client
             .query(node -> earlier.taskOf(node, machine))
-            .orElseThrow(
-                () ->
-                    new CallRefusal(
-                        Exit.FAILED,
-                        "the roll " + id + " has not reached that machine yet",
-                        "choose it with a pattern, such as --on 'NAME*': a group waits for its turn"));
+            .orElseThrow(() ->
+                new CallRefusal(
+                    Exit.FAILED,
+                    "the roll " + id + " has not reached that machine yet",
+                    "choose it with a pattern, such as --on 'NAME*': a group waits for its turn"));
     Map<String, Object> changed = new TreeMap<>(arguments.values());
     changed.put("after", own.id().toString());
     return new Arguments(changed);
@@ -266,10 +261,9 @@ final class GroupCreation {
     return machines.stream()
         .sorted(Comparator.comparing(node.self()::equals))
         .collect(
-            Collectors.partitioningBy(
-                machine ->
-                    Contact.of(node, machine, now) == Contact.REACHABLE
-                        && !hook.lacksLinkForInput(node, machine)));
+            Collectors.partitioningBy(machine ->
+                Contact.of(node, machine, now) == Contact.REACHABLE
+                    && !hook.lacksLinkForInput(node, machine)));
   }
 
   /**
@@ -320,17 +314,16 @@ final class GroupCreation {
   }
 
   private String exclusionAdvice(List<Author> machines) {
-    return client.query(
-        node ->
-            machines.stream()
-                .map(machine -> "!" + node.nameOf(machine))
-                .collect(
-                    Collectors.joining(
-                        ",",
-                        "to leave "
-                            + (machines.size() == 1 ? "it" : "such machines")
-                            + " out, add --on '",
-                        "'")));
+    return client.query(node ->
+        machines.stream()
+            .map(machine -> "!" + node.nameOf(machine))
+            .collect(
+                Collectors.joining(
+                    ",",
+                    "to leave "
+                        + (machines.size() == 1 ? "it" : "such machines")
+                        + " out, add --on '",
+                    "'")));
   }
 
   private void validateRebootRoll(List<Author> machines, int batch) {
@@ -339,11 +332,8 @@ final class GroupCreation {
     }
     long now = System.currentTimeMillis();
     List<Author> unable =
-        client.query(
-            node ->
-                machines.stream()
-                    .filter(machine -> !canConfirmReboot(node, machine, now))
-                    .toList());
+        client.query(node ->
+            machines.stream().filter(machine -> !canConfirmReboot(node, machine, now)).toList());
     if (!unable.isEmpty()) {
       String names =
           client.query(

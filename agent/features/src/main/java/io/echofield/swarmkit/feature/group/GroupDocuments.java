@@ -72,12 +72,11 @@ final class GroupDocuments {
         roll.membersIn(State.CANCELLED),
         (node, slice) ->
             slice.stream()
-                .filter(
-                    member ->
-                        group
-                            .task(node, member.index())
-                            .filter(task -> Cancelling.isInProgress(task, node.roster(), nowMillis))
-                            .isPresent())
+                .filter(member ->
+                    group
+                        .task(node, member.index())
+                        .filter(task -> Cancelling.isInProgress(task, node.roster(), nowMillis))
+                        .isPresent())
                 .forEach(cancelling::add));
     boolean stops = roll.firstFailure().isPresent() || group.notes().stopReason().isPresent();
     this.isHalted =
@@ -137,12 +136,10 @@ final class GroupDocuments {
             .filter(member -> !group.plan().isRoll() && member.isInProgress())
             .toList();
     return !gone.isEmpty()
-        && client.query(
-            node ->
-                gone.stream()
-                    .flatMap(member -> node.board().peer(member.machine()).stream())
-                    .anyMatch(
-                        peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_GRACE_MILLIS));
+        && client.query(node ->
+            gone.stream()
+                .flatMap(member -> node.board().peer(member.machine()).stream())
+                .anyMatch(peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_GRACE_MILLIS));
   }
 
   /**
@@ -153,11 +150,10 @@ final class GroupDocuments {
     Map<ReportedStatus, Integer> counts = new LinkedHashMap<>();
     roll.members().stream()
         .sorted(Comparator.comparing(GroupMember::state))
-        .map(
-            member ->
-                forDisplay && cancelling.contains(member)
-                    ? ReportedStatus.CANCELLING
-                    : member.state().status())
+        .map(member ->
+            forDisplay && cancelling.contains(member)
+                ? ReportedStatus.CANCELLING
+                : member.state().status())
         .forEach(status -> counts.merge(status, 1, Integer::sum));
     return counts;
   }
@@ -173,10 +169,9 @@ final class GroupDocuments {
             .toList();
     if (!silent.isEmpty()) {
       String names =
-          client.query(
-              node ->
-                  MessageCatalog.joinNames(
-                      silent.stream().map(member -> node.nameOf(member.machine())).toList()));
+          client.query(node ->
+              MessageCatalog.joinNames(
+                  silent.stream().map(member -> node.nameOf(member.machine())).toList()));
       return counts
           + ". The roll waits for "
           + names
@@ -405,12 +400,11 @@ final class GroupDocuments {
           case RUNNING ->
               member.isReachable() ? described.orElse("") : describeSilentRun(node, member);
           case RECEIVING ->
-              put.map(
-                      open ->
-                          "its "
-                              + inputName()
-                              + " has not arrived yet; see: echofield why task "
-                              + open.id().key().brief())
+              put.map(open ->
+                      "its "
+                          + inputName()
+                          + " has not arrived yet; see: echofield why task "
+                          + open.id().key().brief())
                   .orElseGet(() -> describeWaiting(node, member, taskRow, described));
           case WAITING -> describeWaiting(node, member, taskRow, described);
         };
@@ -424,12 +418,11 @@ final class GroupDocuments {
         put.map(open -> open.id().toString()),
         taskRow.map(TaskRow::code),
         task.flatMap(found -> durationSeconds(node, found, member)),
-        progress.orElseGet(
-            () ->
-                journey(node, documents, member)
-                    .flatMap(Journey::place)
-                    .map(place -> "data " + place + (text.isEmpty() ? "" : "; " + text))
-                    .orElse(text)),
+        progress.orElseGet(() ->
+            journey(node, documents, member)
+                .flatMap(Journey::place)
+                .map(place -> "data " + place + (text.isEmpty() ? "" : "; " + text))
+                .orElse(text)),
         result);
   }
 
@@ -469,13 +462,12 @@ final class GroupDocuments {
   static Optional<String> result(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> task.target().equals(Optional.of(remark.author())))
-        .flatMap(
-            remark ->
-                remark.body() instanceof Body.Result result
-                        && result.gen() == task.gen()
-                        && result.term() == task.term()
-                    ? Stream.of(result.text())
-                    : Stream.empty())
+        .flatMap(remark ->
+            remark.body() instanceof Body.Result result
+                    && result.gen() == task.gen()
+                    && result.term() == task.term()
+                ? Stream.of(result.text())
+                : Stream.empty())
         .findFirst();
   }
 
@@ -502,10 +494,9 @@ final class GroupDocuments {
     return taskRow
         // The task has started since the group was read.
         .filter(row -> !row.code().equals(TaskCode.TASK_RUNNING.word()))
-        .filter(
-            row ->
-                !routineCodes.contains(row.code())
-                    || (!isHalted && row.findings().orElseThrow().fields().containsKey("job")))
+        .filter(row ->
+            !routineCodes.contains(row.code())
+                || (!isHalted && row.findings().orElseThrow().fields().containsKey("job")))
         .map(TaskRow::why)
         .orElseGet(() -> describeNotStarted(described));
   }
@@ -542,13 +533,12 @@ final class GroupDocuments {
         .peer(member.machine())
         .map(Peer::lastSeenWallMillis)
         .filter(WallTime::isPlausible)
-        .map(
-            lastSeen ->
-                " since "
-                    + ReturnTimeFormat.text(
-                        Instant.ofEpochMilli(lastSeen),
-                        Instant.ofEpochMilli(nowMillis),
-                        ZoneId.systemDefault()))
+        .map(lastSeen ->
+            " since "
+                + ReturnTimeFormat.text(
+                    Instant.ofEpochMilli(lastSeen),
+                    Instant.ofEpochMilli(nowMillis),
+                    ZoneId.systemDefault()))
         .orElse("");
   }
 

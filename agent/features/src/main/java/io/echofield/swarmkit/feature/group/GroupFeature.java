@@ -77,10 +77,9 @@ final class GroupFeature implements Feature, TaskGroups {
     // Read the head first, because it lists the other tasks to read.
     Optional<GroupReader> group =
         GroupReader.of(client, hooks, key, new TaskEntries(archive.withParts(List.of(key))))
-            .flatMap(
-                bare ->
-                    GroupReader.of(
-                        client, hooks, key, new TaskEntries(archive.withParts(bare.tasks()))));
+            .flatMap(bare ->
+                GroupReader.of(
+                    client, hooks, key, new TaskEntries(archive.withParts(bare.tasks()))));
     return requireGroup(
         group,
         "part of that group is missing from the archive",

@@ -85,21 +85,20 @@ final class GroupList {
   private int add(List<TaskSortKey> sortKeys) {
     List<TaskKey> head = new ArrayList<>();
     List<TaskSortKey> single = new ArrayList<>();
-    client.run(
-        node -> {
-          for (int i = 0; i < sortKeys.size() && head.isEmpty(); i++) {
-            TaskKey key = sortKeys.get(i).task();
-            if (groupedTasks.contains(key)) {
-              break;
-            }
-            node.ledger()
-                .task(key)
-                .flatMap(GroupTasks::headOf)
-                .filter(found -> !heads.contains(found))
-                .ifPresentOrElse(head::add, () -> single.add(sortKeys.get(single.size())));
-          }
-          rows.addAll(tasks.documentsOf(node).rows(single, FILTER));
-        });
+    client.run(node -> {
+      for (int i = 0; i < sortKeys.size() && head.isEmpty(); i++) {
+        TaskKey key = sortKeys.get(i).task();
+        if (groupedTasks.contains(key)) {
+          break;
+        }
+        node.ledger()
+            .task(key)
+            .flatMap(GroupTasks::headOf)
+            .filter(found -> !heads.contains(found))
+            .ifPresentOrElse(head::add, () -> single.add(sortKeys.get(single.size())));
+      }
+      rows.addAll(tasks.documentsOf(node).rows(single, FILTER));
+    });
     if (single.isEmpty()) {
       // If the group does not list the task, the next call gives it a row of its own.
       head.forEach(this::addGroup);
@@ -111,17 +110,15 @@ final class GroupList {
   private void addGroup(TaskKey head) {
     heads.add(head);
     GroupReader.of(client, hooks, head)
-        .ifPresent(
-            group -> {
-              rows.add(new GroupDocuments(client, tasks, group).row());
-              client.forEachSlice(
-                  IntStream.range(0, group.plan().machines().size()).boxed().toList(),
-                  (node, slice) ->
-                      slice.forEach(
-                          index ->
-                              group
-                                  .task(node, index)
-                                  .ifPresent(task -> groupedTasks.add(task.id().key()))));
-            });
+        .ifPresent(group -> {
+          rows.add(new GroupDocuments(client, tasks, group).row());
+          client.forEachSlice(
+              IntStream.range(0, group.plan().machines().size()).boxed().toList(),
+              (node, slice) ->
+                  slice.forEach(index ->
+                      group
+                          .task(node, index)
+                          .ifPresent(task -> groupedTasks.add(task.id().key()))));
+        });
   }
 }

@@ -130,11 +130,10 @@ record GroupPlan(
     after.ifPresent(id -> fields.put("after", id));
     spec.parameters().forEach((name, value) -> fields.put(PARAMETER_PREFIX + name, value));
     return fields.entrySet().stream()
-        .map(
-            field ->
-                field.getKey()
-                    + "="
-                    + URLEncoder.encode(field.getValue().toString(), StandardCharsets.UTF_8))
+        .map(field ->
+            field.getKey()
+                + "="
+                + URLEncoder.encode(field.getValue().toString(), StandardCharsets.UTF_8))
         .collect(Collectors.joining("&"));
   }
 

@@ -77,14 +77,12 @@ final class GroupReader {
   static Optional<GroupReader> of(
       NodeClient client, GroupHooks hooks, TaskKey key, TaskEntries entries) {
     Optional<GroupReader> reader =
-        client.query(
-            node ->
-                entries
-                    .task(node, key)
-                    .flatMap(
-                        head ->
-                            GroupPlan.of(head, part -> entries.task(node, part))
-                                .map(plan -> new GroupReader(client, hooks, entries, head, plan))));
+        client.query(node ->
+            entries
+                .task(node, key)
+                .flatMap(head ->
+                    GroupPlan.of(head, part -> entries.task(node, part))
+                        .map(plan -> new GroupReader(client, hooks, entries, head, plan))));
     reader.ifPresent(GroupReader::readNotes);
     return reader;
   }
@@ -176,11 +174,10 @@ final class GroupReader {
   Optional<TaskId> prerequisite(SwarmNode node, int index) {
     return task(node, index)
         .map(TaskView::prerequisite)
-        .orElseGet(
-            () ->
-                predecessor.isEmpty()
-                    ? plan.after()
-                    : predecessor.get().taskOf(node, plan.machines().get(index)).map(TaskView::id));
+        .orElseGet(() ->
+            predecessor.isEmpty()
+                ? plan.after()
+                : predecessor.get().taskOf(node, plan.machines().get(index)).map(TaskView::id));
   }
 
   private GroupMember member(SwarmNode node, int index, long nowMillis) {
@@ -276,11 +273,10 @@ final class GroupReader {
     return entries.history(node, task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> task.target().equals(Optional.of(entry.author())))
-        .filter(
-            entry ->
-                entry.body() instanceof Body.Life life
-                    && life.phase() == Phase.DONE
-                    && life.gen() == task.gen())
+        .filter(entry ->
+            entry.body() instanceof Body.Life life
+                && life.phase() == Phase.DONE
+                && life.gen() == task.gen())
         .anyMatch(entry -> node.ledger().isVerified(entry));
   }
 
@@ -340,11 +336,10 @@ final class GroupReader {
     return input.status() == TaskStatus.CANCELLED
         && isInput(input, index)
         && node.transfers().stream()
-            .anyMatch(
-                put ->
-                    isInput(put, index)
-                        && !put.id().equals(input.id())
-                        && path.equals(put.spec().parameters().get("path")));
+            .anyMatch(put ->
+                isInput(put, index)
+                    && !put.id().equals(input.id())
+                    && path.equals(put.spec().parameters().get("path")));
   }
 
   /**

@@ -149,12 +149,11 @@ final class GroupRunner implements AutoCloseable {
 
   private void forget(TaskKey key) {
     unfinished.remove(key);
-    client.run(
-        node -> {
-          // Update the index first, or the group's latest note would list it as a record again.
-          boolean unused = node.ledger().index().advanceRecent();
-          node.ledger().index().markOutdated(key);
-        });
+    client.run(node -> {
+      // Update the index first, or the group's latest note would list it as a record again.
+      boolean unused = node.ledger().index().advanceRecent();
+      node.ledger().index().markOutdated(key);
+    });
   }
 
   private void run() {
@@ -176,16 +175,15 @@ final class GroupRunner implements AutoCloseable {
     return group
         .notes()
         .stopReason()
-        .map(
-            cause ->
-                GroupProblem.ROLL_STOPPED
-                    .reason()
-                    .with("task", group.key().brief())
-                    .with("group", group.key().brief())
-                    .with("retry", group.plan().isExpired() ? "" : group.key().brief())
-                    .with("action", group.plan().action().text())
-                    .with("duration", group.rollbackWait().orElse(""))
-                    .with("cause", cause));
+        .map(cause ->
+            GroupProblem.ROLL_STOPPED
+                .reason()
+                .with("task", group.key().brief())
+                .with("group", group.key().brief())
+                .with("retry", group.plan().isExpired() ? "" : group.key().brief())
+                .with("action", group.plan().action().text())
+                .with("duration", group.rollbackWait().orElse(""))
+                .with("cause", cause));
   }
 
   @GuardedBy("this")
@@ -270,28 +268,26 @@ final class GroupRunner implements AutoCloseable {
         .keySet()
         .retainAll(missing.stream().map(GroupMember::machine).collect(Collectors.toSet()));
     missing.forEach(member -> active.missingSinceByMachine.putIfAbsent(member.machine(), now));
-    return client.query(
-        node -> {
-          if (!active.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
-            // Machines may have tasks that the restored ledger lacks, and would run the order
-            // twice.
-            return Optional.of("the data of " + context.name() + " was restored or copied");
-          } else if (node.links().stream().noneMatch(LinkView::up)) {
-            // All local links are down, so the silence says nothing about the other machines.
-            active.missingSinceByMachine.replaceAll((machine, since) -> now);
-          }
-          List<GroupMember> overdue =
-              missing.stream()
-                  .filter(
-                      member ->
-                          TimeUnit.NANOSECONDS.toMillis(
-                                  now - active.missingSinceByMachine.get(member.machine()))
-                              >= timeoutMillis(node, active.group, member))
-                  .toList();
-          return roll.firstFailure()
-              .map(member -> describeFailure(node, active.group, member))
-              .or(() -> describeSilence(node, active.group, overdue));
-        });
+    return client.query(node -> {
+      if (!active.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
+        // Machines may have tasks that the restored ledger lacks, and would run the order
+        // twice.
+        return Optional.of("the data of " + context.name() + " was restored or copied");
+      } else if (node.links().stream().noneMatch(LinkView::up)) {
+        // All local links are down, so the silence says nothing about the other machines.
+        active.missingSinceByMachine.replaceAll((machine, since) -> now);
+      }
+      List<GroupMember> overdue =
+          missing.stream()
+              .filter(member ->
+                  TimeUnit.NANOSECONDS.toMillis(
+                          now - active.missingSinceByMachine.get(member.machine()))
+                      >= timeoutMillis(node, active.group, member))
+              .toList();
+      return roll.firstFailure()
+          .map(member -> describeFailure(node, active.group, member))
+          .or(() -> describeSilence(node, active.group, overdue));
+    });
   }
 
   /**
@@ -349,10 +345,9 @@ final class GroupRunner implements AutoCloseable {
     // Send no alert if a user cancelled the task or removed the machine. The alert is written
     // before the note, so a crash may repeat it but cannot lose it.
     if (roll.firstFailure()
-        .filter(
-            member ->
-                member.state() == GroupMember.State.CANCELLED
-                    || member.state() == GroupMember.State.REMOVED)
+        .filter(member ->
+            member.state() == GroupMember.State.CANCELLED
+                || member.state() == GroupMember.State.REMOVED)
         .isEmpty()) {
       String text =
           "the roll of "

@@ -45,15 +45,11 @@ final class GroupWriter {
               ? indexes.stream()
                   .map(index -> group.plan().task(group.key(), index, Optional.empty()))
                   .toList()
-              : client.query(
-                  node ->
-                      indexes.stream()
-                          .map(
-                              index ->
-                                  group
-                                      .plan()
-                                      .task(group.key(), index, group.prerequisite(node, index)))
-                          .toList());
+              : client.query(node ->
+                  indexes.stream()
+                      .map(index ->
+                          group.plan().task(group.key(), index, group.prerequisite(node, index)))
+                      .toList());
       boolean carried = some.stream().allMatch(GroupMember::isCarried);
       commands.add(
           new Command.AddTasks(
@@ -141,12 +137,11 @@ final class GroupWriter {
   /** Returns the replacement tasks that {@code swarm replace} added for the given machines. */
   private List<TaskView> replacementTasks(GroupReader group, List<GroupMember> machines) {
     List<Bytes> salts =
-        client.query(
-            node ->
-                machines.stream()
-                    .filter(one -> one.hasTask() && node.roster().member(one.machine()).isEmpty())
-                    .map(one -> GroupTasks.salt(group.key(), one.index()))
-                    .toList());
+        client.query(node ->
+            machines.stream()
+                .filter(one -> one.hasTask() && node.roster().member(one.machine()).isEmpty())
+                .map(one -> GroupTasks.salt(group.key(), one.index()))
+                .toList());
     List<TaskView> moved = new ArrayList<>();
     if (!salts.isEmpty()) {
       client.forEachTask(

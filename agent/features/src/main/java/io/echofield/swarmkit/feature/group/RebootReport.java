@@ -114,10 +114,9 @@ final class RebootReport implements ExecutionHook {
       if (context
           .client()
           .query(node -> node.ledger().task(key))
-          .filter(
-              task ->
-                  task.status() != TaskStatus.FAILED
-                      || FailureText.read(task.reason()).is(FailureText.Kind.INTERRUPTED))
+          .filter(task ->
+              task.status() != TaskStatus.FAILED
+                  || FailureText.read(task.reason()).is(FailureText.Kind.INTERRUPTED))
           .isPresent()) {
         context.client().write(new Command.AddNote(key, CONFIRMATION_PREFIX + words[1]));
       }

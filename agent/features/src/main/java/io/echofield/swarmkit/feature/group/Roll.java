@@ -36,11 +36,10 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
         .filter(member -> batch > 0 && member.hasEndedUnsuccessfully())
         .filter(member -> member.state() == State.FAILED || !isSkipped(member))
         .findFirst()
-        .or(
-            () ->
-                membersIn(State.EXPIRED).stream()
-                    .filter(member -> batch > 0 && !member.hasTask())
-                    .findFirst());
+        .or(() ->
+            membersIn(State.EXPIRED).stream()
+                .filter(member -> batch > 0 && !member.hasTask())
+                .findFirst());
   }
 
   /**
@@ -61,12 +60,11 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
     return members.stream()
         .filter(member -> batch > 0 && !isSkipped(member))
         .filter(member -> member.contact() == Contact.AWAY || member.state() == State.UNCONFIRMED)
-        .filter(
-            member ->
-                member.isInProgress()
-                    || (!waitsOnlyForAbsent
-                        && member.index() < reachableCount
-                        && (member.isDue() || member.state() == State.DONE)))
+        .filter(member ->
+            member.isInProgress()
+                || (!waitsOnlyForAbsent
+                    && member.index() < reachableCount
+                    && (member.isDue() || member.state() == State.DONE)))
         .filter(member -> member.contact() != Contact.INDIRECT && !member.isCarried())
         .toList();
   }
@@ -158,16 +156,13 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
   boolean isComplete() {
     return batch == 0
         ? members.stream()
-            .noneMatch(
-                member ->
-                    !member.hasTask()
-                        && (member.state().isOpen() || member.state() == State.BLOCKED))
+            .noneMatch(member ->
+                !member.hasTask() && (member.state().isOpen() || member.state() == State.BLOCKED))
         : firstFailure().isEmpty()
             && members.stream()
-                .noneMatch(
-                    member ->
-                        member.state().isOpen()
-                            || (!member.hasTask() && member.state() == State.BLOCKED));
+                .noneMatch(member ->
+                    member.state().isOpen()
+                        || (!member.hasTask() && member.state() == State.BLOCKED));
   }
 
   private boolean isSkipped(GroupMember member) {

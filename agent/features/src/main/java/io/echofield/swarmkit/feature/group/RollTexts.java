@@ -94,12 +94,11 @@ final class RollTexts implements ExecutionHook {
   private boolean mayRun(TaskKey key, String text) {
     NodeClient client = context.client();
     return client
-        .query(
-            node ->
-                node.ledger()
-                    .task(key)
-                    .filter(task -> task.gen() == 0 && task.specEntry().equals(task.create()))
-                    .flatMap(task -> GroupTasks.head(task, node.ledger()::task)))
+        .query(node ->
+            node.ledger()
+                .task(key)
+                .filter(task -> task.gen() == 0 && task.specEntry().equals(task.create()))
+                .flatMap(task -> GroupTasks.head(task, node.ledger()::task)))
         .flatMap(head -> GroupReader.of(client, GroupHooks.NONE, head.id().key()))
         .map(group -> group.notes().mayAccept(text))
         .orElse(true);

@@ -63,18 +63,17 @@ final class CarriedSlices {
 
   private static long presentClockSince(
       HealthHistory history, Resolution resolution, long nowMillis) throws IOException {
-    return history.read(
-        () -> {
-          long[] since = {nowMillis};
-          history.forEachSummary(
-              resolution,
-              sample ->
-                  since[0] =
-                      history.isByPresentClock(sample)
-                          ? Math.min(since[0], sample.fromMillis())
-                          : nowMillis);
-          return since[0];
-        });
+    return history.read(() -> {
+      long[] since = {nowMillis};
+      history.forEachSummary(
+          resolution,
+          sample ->
+              since[0] =
+                  history.isByPresentClock(sample)
+                      ? Math.min(since[0], sample.fromMillis())
+                      : nowMillis);
+      return since[0];
+    });
   }
 
   /**

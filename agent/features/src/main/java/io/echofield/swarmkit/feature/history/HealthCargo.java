@@ -138,12 +138,11 @@ final class HealthCargo implements Cargo, AfterCommitHook {
   public void refresh() throws IOException {
     boolean isEarly =
         node.client()
-            .query(
-                core -> {
-                  demand.onCarrier(core.now().monoMillis());
-                  look(core);
-                  return demand.isNeeded() && core.report().isEmpty();
-                });
+            .query(core -> {
+              demand.onCarrier(core.now().monoMillis());
+              look(core);
+              return demand.isNeeded() && core.report().isEmpty();
+            });
     if (isEarly) {
       throw new IOException("the first health check is running");
     }
@@ -256,11 +255,10 @@ final class HealthCargo implements Cargo, AfterCommitHook {
     /** The carrier may have brought a receipt since the last health cycle. */
     private boolean hasEnded(Reading reading) {
       return node.client()
-          .query(
-              core ->
-                  hooks.get().stream()
-                      .flatMap(hook -> hook.findings().stream())
-                      .noneMatch(current -> current.readings().contains(reading)));
+          .query(core ->
+              hooks.get().stream()
+                  .flatMap(hook -> hook.findings().stream())
+                  .noneMatch(current -> current.readings().contains(reading)));
     }
 
     private boolean isLoaded(String source) {

@@ -159,12 +159,11 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
 
   /** Writes the buffered cycles soon, so that a power cut does not take back what has been told. */
   void flush() {
-    executor.execute(
-        () -> {
-          if (run > 0) {
-            write();
-          }
-        });
+    executor.execute(() -> {
+      if (run > 0) {
+        write();
+      }
+    });
   }
 
   private ClockCorrections corrections() {

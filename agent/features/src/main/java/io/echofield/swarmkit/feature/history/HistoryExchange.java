@@ -128,20 +128,19 @@ public final class HistoryExchange implements AutoCloseable {
         silence.until() - silence.from() >= AWAY_MAX_AGE_FACTOR * maxAgeMillis
             && WallTime.isPlausible(silence.from());
     if (returned || pendingPeers.contains(peer)) {
-      submit(
-          () -> {
-            if (returned) {
-              copy(peer).recordAbsence(silence);
-              pendingPeers.add(peer);
-            }
-            // End the period slightly early, so that a reply to a node whose clock is a little
-            // behind also satisfies this one.
-            long now = System.currentTimeMillis();
-            long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_SKEW_MILLIS_MAX);
-            fetchers
-                .get(Resolution.TEN_MINUTES)
-                .fetchUnasked(peer, new Window(now - RETENTION_MILLIS, until), monoMillis());
-          });
+      submit(() -> {
+        if (returned) {
+          copy(peer).recordAbsence(silence);
+          pendingPeers.add(peer);
+        }
+        // End the period slightly early, so that a reply to a node whose clock is a little
+        // behind also satisfies this one.
+        long now = System.currentTimeMillis();
+        long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_SKEW_MILLIS_MAX);
+        fetchers
+            .get(Resolution.TEN_MINUTES)
+            .fetchUnasked(peer, new Window(now - RETENTION_MILLIS, until), monoMillis());
+      });
     }
     if (node.roster().base().filter(base -> base.author().equals(self)).isPresent()
         && dailyFetches.begin(peer, returned, monoMillis())) {
@@ -165,20 +164,16 @@ public final class HistoryExchange implements AutoCloseable {
     if (FrameWire.hasHistory(incoming.payload()) && !incoming.retained()) {
       int bytes = incoming.payload().size() + FRAME_OVERHEAD_BYTES;
       if (inbox.tryAcquire(bytes)) {
-        submit(
-            () -> {
-              inbox.release(bytes);
-              messenger
-                  .onFrame(link, incoming.payload(), this::isFetching, monoMillis())
-                  .ifPresent(
-                      reply ->
-                          fetchers
-                              .values()
-                              .forEach(
-                                  fetcher ->
-                                      fetcher.onReply(
-                                          reply, System.currentTimeMillis(), monoMillis())));
-            });
+        submit(() -> {
+          inbox.release(bytes);
+          messenger
+              .onFrame(link, incoming.payload(), this::isFetching, monoMillis())
+              .ifPresent(reply ->
+                  fetchers
+                      .values()
+                      .forEach(fetcher ->
+                          fetcher.onReply(reply, System.currentTimeMillis(), monoMillis())));
+        });
       }
     }
   }
@@ -201,12 +196,11 @@ public final class HistoryExchange implements AutoCloseable {
     }
     Window period = new Window(now - spanMillis, now - FRESH_MILLIS);
     CompletableFuture<CompletableFuture<HistoryGap>> outcome = new CompletableFuture<>();
-    submit(
-        () ->
-            outcome.complete(
-                fetchers
-                    .get(Resolution.of(spanMillis))
-                    .fetchForUser(peer, period, allowMetered, monoMillis())));
+    submit(() ->
+        outcome.complete(
+            fetchers
+                .get(Resolution.of(spanMillis))
+                .fetchForUser(peer, period, allowMetered, monoMillis())));
     return outcome.thenCompose(result -> result);
   }
 

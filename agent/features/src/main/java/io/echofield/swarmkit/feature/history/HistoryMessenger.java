@@ -152,13 +152,12 @@ final class HistoryMessenger {
     return !author.equals(self)
         && signatureBudget.tryAcquire(1, nowMono)
         && wire.isValid(signed)
-        && query(
-            node ->
-                node.roster().isOpen()
-                    || node.roster()
-                        .member(author)
-                        .filter(member -> member.publicKey().equals(signed.publicKey()))
-                        .isPresent());
+        && query(node ->
+            node.roster().isOpen()
+                || node.roster()
+                    .member(author)
+                    .filter(member -> member.publicKey().equals(signed.publicKey()))
+                    .isPresent());
   }
 
   /** Forwards a message. Returns the reason if it cannot. */

@@ -36,20 +36,19 @@ public final class HistoryReport {
     List<Object> rows = new ArrayList<>();
     document.put("periods", rows);
     Periods periods =
-        history.read(
-            () -> {
-              SampleTimes times = new SampleTimes();
-              history.forEach(times::observe);
-              Periods found =
-                  new Periods(
-                      times,
-                      nowMillis - spanMillis,
-                      gapMillis,
-                      history.maxCycleGapMillis(gapMillis),
-                      PERIODS_MAX);
-              history.forEach(found::add);
-              return found;
-            });
+        history.read(() -> {
+          SampleTimes times = new SampleTimes();
+          history.forEach(times::observe);
+          Periods found =
+              new Periods(
+                  times,
+                  nowMillis - spanMillis,
+                  gapMillis,
+                  history.maxCycleGapMillis(gapMillis),
+                  PERIODS_MAX);
+          history.forEach(found::add);
+          return found;
+        });
     periods.all(live, nowMillis).forEach(period -> rows.add(period.toDocument()));
     if (periods.omittedCount() > 0) {
       document.put("left_out", periods.omittedCount());
@@ -82,15 +81,14 @@ public final class HistoryReport {
       throws IOException {
     Points points = new Points(name, nowMillis - spanMillis, pointsMax);
     SortedSet<String> names =
-        history.read(
-            () -> {
-              SortedSet<String> known = new TreeSet<>();
-              history.forEachSince(nowMillis - spanMillis, points::add);
-              if (!points.hasSeenReading()) {
-                history.forEach(sample -> sample.summaries().forEach(one -> known.add(one.name())));
-              }
-              return known;
-            });
+        history.read(() -> {
+          SortedSet<String> known = new TreeSet<>();
+          history.forEachSince(nowMillis - spanMillis, points::add);
+          if (!points.hasSeenReading()) {
+            history.forEach(sample -> sample.summaries().forEach(one -> known.add(one.name())));
+          }
+          return known;
+        });
     document.put("reading", name);
     document.put("points", points.documents());
     return points.hasSeenReading() || names.contains(name) ? Optional.empty() : Optional.of(names);

@@ -59,9 +59,8 @@ final class Points {
   private List<Point> points() {
     List<Point> all =
         samples.stream()
-            .map(
-                one ->
-                    new Point(times.startMillis(one), times.endMillis(one), one.summaries().get(0)))
+            .map(one ->
+                new Point(times.startMillis(one), times.endMillis(one), one.summaries().get(0)))
             .filter(point -> point.to == SampleTimes.UNKNOWN || point.to >= sinceMillis)
             .toList();
     LongSummaryStatistics ends =

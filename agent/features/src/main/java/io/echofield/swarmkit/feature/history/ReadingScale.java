@@ -59,9 +59,8 @@ public record ReadingScale(
   static List<ReadingScale> decode(Bytes bytes) {
     return ProtoBytes.decode(bytes, HistoryScales.parser()).stream()
         .flatMap(all -> all.getScalesList().stream())
-        .filter(
-            scale ->
-                Reading.isLegalName(scale.getReading()) && Reading.isLegalUnit(scale.getUnit()))
+        .filter(scale ->
+            Reading.isLegalName(scale.getReading()) && Reading.isLegalUnit(scale.getUnit()))
         .limit(SCALES_MAX)
         .map(ReadingScale::of)
         .toList();
@@ -74,12 +73,11 @@ public record ReadingScale(
         scale.hasUnit() ? Optional.of(scale.getUnit()) : Optional.empty(),
         scale.getLimitsList().stream()
             .limit(LIMITS_MAX)
-            .map(
-                one ->
-                    new Limit(
-                        one.getCritical() ? HealthState.CRITICAL : HealthState.DEGRADED,
-                        one.getLow(),
-                        one.getMilli()))
+            .map(one ->
+                new Limit(
+                    one.getCritical() ? HealthState.CRITICAL : HealthState.DEGRADED,
+                    one.getLow(),
+                    one.getMilli()))
             .toList());
   }
 

@@ -70,11 +70,10 @@ record Sample(
   /** Whether a reading was unhealthy in this sample, but no longer in its last cycle. */
   boolean hasRecovered(String reading) {
     return summaries.stream()
-        .anyMatch(
-            one ->
-                one.name().equals(reading)
-                    && one.isBad()
-                    && one.badToMillis() != toMillis - fromMillis);
+        .anyMatch(one ->
+            one.name().equals(reading)
+                && one.isBad()
+                && one.badToMillis() != toMillis - fromMillis);
   }
 
   /** Returns a copy that begins at another time. */

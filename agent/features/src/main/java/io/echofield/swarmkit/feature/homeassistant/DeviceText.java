@@ -120,19 +120,18 @@ final class DeviceText {
     add(components, SCORE, withExpiry(score, device), device);
     device
         .readings()
-        .forEach(
-            (name, reported) -> {
-              Map<String, Object> sensor = ReadingSensor.of(name, device.units().get(name));
-              if (reported) {
-                // An offline node sends no readings.
-                sensor.put("availability_topic", device.healthTopic());
-                sensor.put("availability_template", AVAILABILITY_TEMPLATE);
-                add(components, name, withExpiry(sensor, device), device);
-              } else {
-                // Home Assistant removes a component that has only a platform field.
-                components.put(name, Map.of(PLATFORM, sensor.get(PLATFORM)));
-              }
-            });
+        .forEach((name, reported) -> {
+          Map<String, Object> sensor = ReadingSensor.of(name, device.units().get(name));
+          if (reported) {
+            // An offline node sends no readings.
+            sensor.put("availability_topic", device.healthTopic());
+            sensor.put("availability_template", AVAILABILITY_TEMPLATE);
+            add(components, name, withExpiry(sensor, device), device);
+          } else {
+            // Home Assistant removes a component that has only a platform field.
+            components.put(name, Map.of(PLATFORM, sensor.get(PLATFORM)));
+          }
+        });
     return components;
   }
 

@@ -174,17 +174,15 @@ public final class HomeDevices {
     // A last will, which the broker publishes, has no version.
     healthByNode.put(node, new Health(version.equals("") ? before : String.valueOf(version)));
     clearedNodes.remove(node);
-    document.forEach(
-        (name, value) -> {
-          if (value instanceof Number && !IGNORED_FIELDS.contains(name)) {
-            recordReading(
-                node,
-                name,
-                document.getOrDefault(
-                    name + HealthJson.UNIT_SUFFIX, ReadingSensor.impliedUnit(name)),
-                monoMillis);
-          }
-        });
+    document.forEach((name, value) -> {
+      if (value instanceof Number && !IGNORED_FIELDS.contains(name)) {
+        recordReading(
+            node,
+            name,
+            document.getOrDefault(name + HealthJson.UNIT_SUFFIX, ReadingSensor.impliedUnit(name)),
+            monoMillis);
+      }
+    });
   }
 
   private void recordReading(String node, String name, Object unit, long monoMillis) {
@@ -212,17 +210,16 @@ public final class HomeDevices {
         id, new RetainedDevice(payload, String.valueOf(about.get(DeviceText.SERIAL_NUMBER))));
     if (document.get(DeviceText.COMPONENTS) instanceof Map<?, ?> components) {
       String node = id.substring(idPrefix.length());
-      components.forEach(
-          (name, component) -> {
-            SortedMap<String, SeenReading> readings =
-                readingsByNode.getOrDefault(node, new TreeMap<>());
-            if (component instanceof Map<?, ?> fields
-                && fields.size() > 1
-                && DeviceText.isReading(String.valueOf(name))
-                && !readings.containsKey(String.valueOf(name))) {
-              recordReading(node, String.valueOf(name), fields.get(ReadingSensor.UNIT), monoMillis);
-            }
-          });
+      components.forEach((name, component) -> {
+        SortedMap<String, SeenReading> readings =
+            readingsByNode.getOrDefault(node, new TreeMap<>());
+        if (component instanceof Map<?, ?> fields
+            && fields.size() > 1
+            && DeviceText.isReading(String.valueOf(name))
+            && !readings.containsKey(String.valueOf(name))) {
+          recordReading(node, String.valueOf(name), fields.get(ReadingSensor.UNIT), monoMillis);
+        }
+      });
     }
   }
 
@@ -238,12 +235,11 @@ public final class HomeDevices {
     if (!isSettled(monoMillis)) {
       return announcements;
     }
-    healthByNode.forEach(
-        (node, newest) -> {
-          if (known.containsKey(node)) {
-            announce(device(node, known.get(node), newest, monoMillis), announcements);
-          }
-        });
+    healthByNode.forEach((node, newest) -> {
+      if (known.containsKey(node)) {
+        announce(device(node, known.get(node), newest, monoMillis), announcements);
+      }
+    });
     republishAll = false;
     for (Map.Entry<String, RetainedDevice> entry : new TreeMap<>(retainedById).entrySet()) {
       String node = entry.getKey().substring(idPrefix.length());
@@ -263,11 +259,10 @@ public final class HomeDevices {
     SortedMap<String, SeenReading> seen = readingsByNode.getOrDefault(node, new TreeMap<>());
     long last = seen.values().stream().mapToLong(SeenReading::monoMillis).max().orElse(monoMillis);
     Map<String, String> units = new TreeMap<>();
-    seen.forEach(
-        (name, reading) -> {
-          readings.put(name, last - reading.monoMillis() < READING_EXPIRY_MILLIS);
-          units.put(name, reading.unit());
-        });
+    seen.forEach((name, reading) -> {
+      readings.put(name, last - reading.monoMillis() < READING_EXPIRY_MILLIS);
+      units.put(name, reading.unit());
+    });
     return new DeviceText.Device(
         id(node),
         node,

@@ -47,10 +47,8 @@ final class PauseSender {
     for (List<Author> some : PartChain.slices(machines, PauseRequest.MACHINES_MAX)) {
       requests.put(client.write(new PauseRequest(some, service, pause).toCommand()).key(), some);
     }
-    MemberAnswer.await(
-        () ->
-            node.isLive()
-                && answers(requests).stream().anyMatch(row -> row.get("state").equals(SENT)));
+    MemberAnswer.await(() ->
+        node.isLive() && answers(requests).stream().anyMatch(row -> row.get("state").equals(SENT)));
     return answers(requests);
   }
 
@@ -74,14 +72,11 @@ final class PauseSender {
 
   private List<Row> answers(Map<TaskKey, List<Author>> requests) {
     List<Row> rows = new ArrayList<>();
-    requests.forEach(
-        (key, machines) ->
-            client.run(
-                core -> {
-                  Map<Author, MemberAnswer> given = MemberAnswer.latestByMember(key, core);
-                  machines.forEach(
-                      one -> rows.add(row(core, one, Optional.ofNullable(given.get(one)))));
-                }));
+    requests.forEach((key, machines) ->
+        client.run(core -> {
+          Map<Author, MemberAnswer> given = MemberAnswer.latestByMember(key, core);
+          machines.forEach(one -> rows.add(row(core, one, Optional.ofNullable(given.get(one)))));
+        }));
     return rows;
   }
 

@@ -268,10 +268,8 @@ public final class ArchiveFolder implements Archive {
         if (!other.equals(volume)
             && other.getFileName().toString().startsWith(number)
             && readKeys(other)
-                .filter(
-                    otherKeys ->
-                        Arrays.stream(otherKeys)
-                            .allMatch(key -> Arrays.binarySearch(sorted, key) >= 0))
+                .filter(otherKeys ->
+                    Arrays.stream(otherKeys).allMatch(key -> Arrays.binarySearch(sorted, key) >= 0))
                 .isPresent()) {
           Files.delete(other);
           Files.delete(keysFile(other));

@@ -122,9 +122,8 @@ final class ArchivedTasks implements Feature, TaskArchive {
     List<Entry> found = archive.entries(key -> key >>> shift == wanted);
     List<TaskKey> keys =
         found.stream()
-            .filter(
-                entry ->
-                    entry.body() instanceof Body.Create && entry.id().toString().startsWith(prefix))
+            .filter(entry ->
+                entry.body() instanceof Body.Create && entry.id().toString().startsWith(prefix))
             .map(create -> TaskKey.of(create.id()))
             .toList();
     if (keys.size() > 1) {
@@ -141,9 +140,8 @@ final class ArchivedTasks implements Feature, TaskArchive {
     Map<TaskKey, List<StoredEntry>> tasks = new TreeMap<>();
     archived.stream()
         .collect(Collectors.groupingBy(entry -> entry.key().orElseThrow()))
-        .forEach(
-            (key, taskEntries) ->
-                tasks.put(key, client.query(core -> withLateEntries(core, key, taskEntries))));
+        .forEach((key, taskEntries) ->
+            tasks.put(key, client.query(core -> withLateEntries(core, key, taskEntries))));
     return tasks;
   }
 
@@ -151,9 +149,8 @@ final class ArchivedTasks implements Feature, TaskArchive {
       SwarmNode core, TaskKey key, List<Entry> archived) {
     Set<Entry> all = new LinkedHashSet<>(archived);
     core.ledger().reader().history(key, 0, LATE_ENTRIES_MAX).stream()
-        .filter(
-            late ->
-                !late.entry().body().requiresSignature() || core.ledger().hasValidSignature(late))
+        .filter(late ->
+            !late.entry().body().requiresSignature() || core.ledger().hasValidSignature(late))
         .forEach(late -> all.add(late.entry()));
     return toStoredEntries(all);
   }
@@ -218,13 +215,11 @@ final class ArchivedTasks implements Feature, TaskArchive {
     SortedMap<Integer, List<Entry>> slice = new TreeMap<>();
     Consumer<SwarmNode> fold =
         core -> {
-          slice.forEach(
-              (index, entries) ->
-                  core.ledger()
-                      .taskOf(toStoredEntries(entries))
-                      .filter(
-                          task -> wanted.test(task) && core.ledger().floor().forgets(task.create()))
-                      .ifPresent(task -> newest.addFirst(new IndexedTask(index, task))));
+          slice.forEach((index, entries) ->
+              core.ledger()
+                  .taskOf(toStoredEntries(entries))
+                  .filter(task -> wanted.test(task) && core.ledger().floor().forgets(task.create()))
+                  .ifPresent(task -> newest.addFirst(new IndexedTask(index, task))));
           slice.clear();
           while (newest.size() > max) {
             newest.removeLast();

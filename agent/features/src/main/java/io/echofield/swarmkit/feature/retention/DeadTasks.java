@@ -39,12 +39,11 @@ final class DeadTasks {
     return ledger.logs().values().stream()
         .filter(log -> !log.log().author().equals(node.self()))
         .filter(log -> node.roster().member(log.log().author()).isPresent())
-        .flatMap(
-            log ->
-                Stream.concat(
-                    Stream.of(ledger.floor().mark(log.log()).time()),
-                    ledger.reader().log(log.log(), log.maxSeq(), log.maxSeq(), 1).stream()
-                        .map(last -> last.entry().hlc())))
+        .flatMap(log ->
+            Stream.concat(
+                Stream.of(ledger.floor().mark(log.log()).time()),
+                ledger.reader().log(log.log(), log.maxSeq(), log.maxSeq(), 1).stream()
+                    .map(last -> last.entry().hlc())))
         .mapToLong(HybridTime::wallMillis)
         .max()
         .orElse(0);

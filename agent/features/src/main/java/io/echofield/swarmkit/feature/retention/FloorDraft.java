@@ -174,10 +174,8 @@ final class FloorDraft {
     }
     // Omit unverified entries, because readers of the archive do not check signatures.
     return toArchive.stream()
-        .filter(
-            stored ->
-                !stored.entry().body().requiresSignature()
-                    || node.ledger().hasValidSignature(stored))
+        .filter(stored ->
+            !stored.entry().body().requiresSignature() || node.ledger().hasValidSignature(stored))
         .map(StoredEntry::entry)
         .toList();
   }

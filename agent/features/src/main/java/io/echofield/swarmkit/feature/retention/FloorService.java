@@ -153,9 +153,8 @@ final class FloorService implements AutoCloseable {
 
   private void watchMembers() {
     List<Author> now =
-        client.query(
-            core ->
-                core.ledger().floor().exists() ? core.membersWithoutFloor() : List.<Author>of());
+        client.query(core ->
+            core.ledger().floor().exists() ? core.membersWithoutFloor() : List.<Author>of());
     laggingSinceByMember.keySet().retainAll(now);
     now.forEach(member -> laggingSinceByMember.putIfAbsent(member, System.nanoTime()));
   }
@@ -165,15 +164,14 @@ final class FloorService implements AutoCloseable {
     if (!laggingSinceByMember.isEmpty()) {
       watchMembers();
     }
-    laggingSinceByMember.forEach(
-        (member, since) -> {
-          if (System.nanoTime() - since > FLOOR_GRACE_PERIOD.toNanos()) {
-            problems.add(
-                RetentionProblem.FLOOR_IGNORED
-                    .reason()
-                    .with("node", client.<String>query(core -> core.nameOf(member))));
-          }
-        });
+    laggingSinceByMember.forEach((member, since) -> {
+      if (System.nanoTime() - since > FLOOR_GRACE_PERIOD.toNanos()) {
+        problems.add(
+            RetentionProblem.FLOOR_IGNORED
+                .reason()
+                .with("node", client.<String>query(core -> core.nameOf(member))));
+      }
+    });
     return problems;
   }
 

@@ -99,14 +99,13 @@ public final class FloorWriter {
       return Result.UNFINISHED;
     }
     Snapshot snapshot =
-        base.query(
-            node ->
-                new Snapshot(
-                    node.ledger(),
-                    node.ledger().floor(),
-                    KeepPoll.taskLimit(node),
-                    node.ledger().index().taskCount(),
-                    node.ledger().index().openTasks()));
+        base.query(node ->
+            new Snapshot(
+                node.ledger(),
+                node.ledger().floor(),
+                KeepPoll.taskLimit(node),
+                node.ledger().index().taskCount(),
+                node.ledger().index().openTasks()));
     boolean same =
         lastRun.keepLimit() == snapshot.keepLimit()
             && lastRun.floorNumber() == snapshot.floor().number();
@@ -161,13 +160,12 @@ public final class FloorWriter {
             .filter(snapshot.floor()::forgets)
             .map(create -> TaskKey.of(create.id()))
             .collect(Collectors.toSet());
-    survey.unknownPrerequisiteByTask.forEach(
-        (task, earlier) -> {
-          if (forgotten.contains(earlier)) {
-            survey.deadTasks.add(
-                task, "cannot start: the swarm has forgotten the task before it; add it again");
-          }
-        });
+    survey.unknownPrerequisiteByTask.forEach((task, earlier) -> {
+      if (forgotten.contains(earlier)) {
+        survey.deadTasks.add(
+            task, "cannot start: the swarm has forgotten the task before it; add it again");
+      }
+    });
     FloorDraft draft = query(snapshot, node -> new FloorDraft(node, survey, needed, forgotten));
     for (List<TaskKey> group : base.groups()) {
       if (group.stream().anyMatch(survey.hasCreateByTask::containsKey)
@@ -244,15 +242,14 @@ public final class FloorWriter {
   }
 
   private <T> T query(Snapshot snapshot, Function<SwarmNode, T> question) {
-    return base.query(
-        node -> {
-          if (!node.ledger().equals(snapshot.ledger())
-              || node.isPruning()
-              || node.ledger().index().isOutOfSpace()
-              || !node.ledger().floor().equals(snapshot.floor())) {
-            throw new LedgerChanged();
-          }
-          return question.apply(node);
-        });
+    return base.query(node -> {
+      if (!node.ledger().equals(snapshot.ledger())
+          || node.isPruning()
+          || node.ledger().index().isOutOfSpace()
+          || !node.ledger().floor().equals(snapshot.floor())) {
+        throw new LedgerChanged();
+      }
+      return question.apply(node);
+    });
   }
 }

@@ -97,21 +97,19 @@ final class RetentionFeature implements Feature {
         problems().stream()
             .map(one -> new ProblemText(MessageCatalog.of(one), MessageCatalog.of(one, "next")))
             .toList();
-    return client.query(
-        core -> {
-          long keep = KeepPoll.taskLimit(core);
-          boolean keepsAll = keep == KeepPoll.ALL;
-          return new RetentionState(
-              keepsAll ? Optional.empty() : Optional.of(keep),
-              core.ledger().floor().number(),
-              PolledMember.of(
-                  core, keepsAll ? List.of() : KeepPoll.of(core).membersWithoutAnswer()),
-              core.ledger().index().taskCount(),
-              volumes.stream().findFirst().map(file -> file.getParent().toString()),
-              archiveBytes,
-              archiveMissing,
-              problems);
-        });
+    return client.query(core -> {
+      long keep = KeepPoll.taskLimit(core);
+      boolean keepsAll = keep == KeepPoll.ALL;
+      return new RetentionState(
+          keepsAll ? Optional.empty() : Optional.of(keep),
+          core.ledger().floor().number(),
+          PolledMember.of(core, keepsAll ? List.of() : KeepPoll.of(core).membersWithoutAnswer()),
+          core.ledger().index().taskCount(),
+          volumes.stream().findFirst().map(file -> file.getParent().toString()),
+          archiveBytes,
+          archiveMissing,
+          problems);
+    });
   }
 
   /** Returns the number ranges of the missing archive volumes, such as {@code 10 to 21}. */
@@ -149,9 +147,8 @@ final class RetentionFeature implements Feature {
     return KeepPoll.of(core)
         .describeUnanswered()
         .filter(cause -> KeepPoll.taskLimit(core) != KeepPoll.ALL)
-        .map(
-            cause ->
-                new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
+        .map(cause ->
+            new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
   }
 
   @Override
@@ -165,10 +162,9 @@ final class RetentionFeature implements Feature {
    */
   private Optional<Reason> archiveGapProblem() {
     boolean restored =
-        client.query(
-            core ->
-                core.ledger().floor().exists()
-                    && core.continuity(core.now().wallMillis()).currentBreak().isPresent());
+        client.query(core ->
+            core.ledger().floor().exists()
+                && core.continuity(core.now().wallMillis()).currentBreak().isPresent());
     try {
       List<String> missing =
           restored && port.authority().isPresent() ? missingVolumes() : List.of();

@@ -165,9 +165,8 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
     List<LocalTime> times = new ArrayList<>();
     if (!atBoot()) {
       values.get(1).stream()
-          .forEach(
-              hour ->
-                  values.get(0).stream().forEach(minute -> times.add(LocalTime.of(hour, minute))));
+          .forEach(hour ->
+              values.get(0).stream().forEach(minute -> times.add(LocalTime.of(hour, minute))));
     }
     return times;
   }

@@ -50,10 +50,9 @@ final class NodeScheduleRuns implements ScheduleRuns {
     }
     ExecutionGate.Verdict verdict =
         node.client()
-            .query(
-                core ->
-                    core.judgeWithoutTask(
-                        schedule.action(), schedule.parameters(), schedule.parallel()));
+            .query(core ->
+                core.judgeWithoutTask(
+                    schedule.action(), schedule.parameters(), schedule.parallel()));
     return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
         ? new ExecutionGate.Refuse("this machine has no script or action " + schedule.action())
         : verdict;

@@ -100,11 +100,10 @@ final class ScheduleList {
   /** Adds the task of a long-running run to the row. */
   private static Row withRun(Row row, Author machine, BlockingJobs jobs) {
     return jobs.findScheduledRun(machine, row.get("schedule").toString())
-        .map(
-            task ->
-                row.with("state", "running")
-                    .with("task", task.id().toString())
-                    .with("cancelling", task.isSettled()))
+        .map(task ->
+            row.with("state", "running")
+                .with("task", task.id().toString())
+                .with("cancelling", task.isSettled()))
         .orElse(row);
   }
 
@@ -142,24 +141,22 @@ final class ScheduleList {
     for (Reading reading : report.readings()) {
       for (ScheduleReading kind : ScheduleReading.values()) {
         kind.schedule(reading)
-            .ifPresent(
-                name ->
-                    found.computeIfAbsent(name, any -> new TreeMap<>()).put(kind, reading.milli()));
+            .ifPresent(name ->
+                found.computeIfAbsent(name, any -> new TreeMap<>()).put(kind, reading.milli()));
       }
     }
     long reportedMillis = report.time().wallMillis();
     List<Row> rows = new ArrayList<>();
-    found.forEach(
-        (name, values) -> {
-          long last = values.getOrDefault(ScheduleReading.LAST_RUN, -1L);
-          long next = values.getOrDefault(ScheduleReading.NEXT_RUN, 0L);
-          long failures = values.getOrDefault(ScheduleReading.FAILURES, 0L) / 1_000;
-          rows.add(
-              row(machine, name, lastRunState(last >= 0, failures), last, next, failures)
-                  .with("present", present)
-                  .with("dropped", values.getOrDefault(ScheduleReading.SKIPPED, 0L) / 1_000)
-                  .with("reported", time(reportedMillis)));
-        });
+    found.forEach((name, values) -> {
+      long last = values.getOrDefault(ScheduleReading.LAST_RUN, -1L);
+      long next = values.getOrDefault(ScheduleReading.NEXT_RUN, 0L);
+      long failures = values.getOrDefault(ScheduleReading.FAILURES, 0L) / 1_000;
+      rows.add(
+          row(machine, name, lastRunState(last >= 0, failures), last, next, failures)
+              .with("present", present)
+              .with("dropped", values.getOrDefault(ScheduleReading.SKIPPED, 0L) / 1_000)
+              .with("reported", time(reportedMillis)));
+    });
     return rows;
   }
 

@@ -73,12 +73,10 @@ public final class ScheduleReader {
     if (parallel && restarts) {
       entry.reportError(PARALLEL, "a restart or reboot cannot run in parallel; remove it");
     }
-    return action.flatMap(
-        name ->
-            when.map(
-                times ->
-                    ScheduledAction.withUniqueName(
-                        others, name, parameters, times, false, parallel, catchUp)));
+    return action.flatMap(name ->
+        when.map(times ->
+            ScheduledAction.withUniqueName(
+                others, name, parameters, times, false, parallel, catchUp)));
   }
 
   private Optional<ActionName> action() {
@@ -205,10 +203,8 @@ public final class ScheduleReader {
   private static Optional<DayOfWeek> parseDay(String text) {
     String word = text.strip();
     return Stream.of(DayOfWeek.values())
-        .filter(
-            day ->
-                word.equalsIgnoreCase(day.name())
-                    || word.equalsIgnoreCase(Timetable.abbreviation(day)))
+        .filter(day ->
+            word.equalsIgnoreCase(day.name()) || word.equalsIgnoreCase(Timetable.abbreviation(day)))
         .findFirst();
   }
 }

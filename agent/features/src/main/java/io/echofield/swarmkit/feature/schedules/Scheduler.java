@@ -340,11 +340,10 @@ final class Scheduler {
       // Runs that are not parallel wait for each other anyway.
       return earlier.stream().anyMatch(other -> !runs.isRestart(other.schedule))
           || activeSchedules.stream()
-              .anyMatch(
-                  other ->
-                      other.catchingUp
-                          && other.log.currentRun.isPresent()
-                          && (one.schedule.parallel() || other.schedule.parallel()));
+              .anyMatch(other ->
+                  other.catchingUp
+                      && other.log.currentRun.isPresent()
+                      && (one.schedule.parallel() || other.schedule.parallel()));
     }
     // An earlier run may just have become able to start. A parallel cron schedule starts on time
     // regardless.
@@ -436,10 +435,9 @@ final class Scheduler {
         && log.longRunTask.isEmpty()
         && (one.isLongRunning(now.monoMillis())
             || activeSchedules.stream()
-                .anyMatch(
-                    other ->
-                        skippedRuns(other).isPresent()
-                            && other.queueTimeMillis(now.monoMillis()) > 0))) {
+                .anyMatch(other ->
+                    skippedRuns(other).isPresent()
+                        && other.queueTimeMillis(now.monoMillis()) > 0))) {
       log.longRunTask = runs.addTaskForRun(log.currentRun.get(), one.schedule.note());
       dirty |= log.longRunTask.isPresent();
     }

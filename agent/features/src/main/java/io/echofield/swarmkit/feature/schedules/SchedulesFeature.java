@@ -142,16 +142,15 @@ final class SchedulesFeature implements Feature, ExecutionHook {
         && end.done()
         && end.term() == Job.RunAction.NO_TASK_TERM) {
       return ScriptEnd.straysIn(end.text())
-          .map(
-              why ->
-                  new Event.ActionFinished(
-                      end.now(),
-                      end.task(),
-                      end.gen(),
-                      end.term(),
-                      false,
-                      why + "\n" + end.text(),
-                      false))
+          .map(why ->
+              new Event.ActionFinished(
+                  end.now(),
+                  end.task(),
+                  end.gen(),
+                  end.term(),
+                  false,
+                  why + "\n" + end.text(),
+                  false))
           .orElse(end);
     }
     return event;
@@ -199,9 +198,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     List<Reason> problems = new ArrayList<>();
     scheduler
         .storeError()
-        .ifPresent(
-            cause ->
-                problems.add(ScheduleProblem.SCHEDULES_NOT_RECORDED.reason().with("cause", cause)));
+        .ifPresent(cause ->
+            problems.add(ScheduleProblem.SCHEDULES_NOT_RECORDED.reason().with("cause", cause)));
     if (scheduler.statuses().stream()
         .anyMatch(one -> one.waitReason().filter(why -> why.is(WaitCode.WAIT_CLOCK)).isPresent())) {
       problems.add(ScheduleProblem.SCHEDULES_NEED_CLOCK.reason());

@@ -22,10 +22,9 @@ public final class ArrivingScripts {
     return member.isPresent()
         && SharedVersions.recent(node)
             .newest()
-            .filter(
-                share ->
-                    share.scripts().isPresent()
-                        && SharedReport.hasLabel(node, member.get(), share.label()))
+            .filter(share ->
+                share.scripts().isPresent()
+                    && SharedReport.hasLabel(node, member.get(), share.label()))
             .filter(share -> mayBeUnreported(share, target, script, node))
             .flatMap(share -> share.intactContent(node).stream())
             .anyMatch(content -> content.scripts().containsKey(script.text()));

@@ -128,19 +128,15 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   /** Releases the orders that need not wait any longer. Returns whether any still wait. */
   private boolean release(List<ScriptWait.Order> covered, boolean current) {
-    return client.query(
-        node -> {
-          Ledger ledger = node.ledger();
-          // Check again: settings that arrived during the job fill the log gap before an order, but
-          // are not applied yet.
-          jobDue |= readChanges(node);
-          orders.endPoll(
-              covered,
-              current && !jobDue,
-              log -> ledger.log(log).held(),
-              key -> requests(ledger, key));
-          return orders.hasWaiting();
-        });
+    return client.query(node -> {
+      Ledger ledger = node.ledger();
+      // Check again: settings that arrived during the job fill the log gap before an order, but
+      // are not applied yet.
+      jobDue |= readChanges(node);
+      orders.endPoll(
+          covered, current && !jobDue, log -> ledger.log(log).held(), key -> requests(ledger, key));
+      return orders.hasWaiting();
+    });
   }
 
   private static List<Entry> requests(Ledger ledger, TaskKey key) {

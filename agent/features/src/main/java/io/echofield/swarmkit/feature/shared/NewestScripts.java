@@ -42,16 +42,15 @@ final class NewestScripts implements ScriptTexts {
   private static void apply(
       SwarmNode node, String label, String text, Map<Author, Set<String>> texts) {
     boolean targetsOneNode = label.startsWith(NodeSettings.NODE_LABEL + "=");
-    texts.forEach(
-        (machine, candidates) -> {
-          Optional<NodeProfile> profile = node.profile(machine);
-          if (Rollout.matches(
-              label, node.nameOf(machine), profile.orElse(NodeProfile.BLANK).labels())) {
-            candidates.clear();
-            candidates.add(text);
-          } else if (profile.isEmpty() && !targetsOneNode) {
-            candidates.add(text);
-          }
-        });
+    texts.forEach((machine, candidates) -> {
+      Optional<NodeProfile> profile = node.profile(machine);
+      if (Rollout.matches(
+          label, node.nameOf(machine), profile.orElse(NodeProfile.BLANK).labels())) {
+        candidates.clear();
+        candidates.add(text);
+      } else if (profile.isEmpty() && !targetsOneNode) {
+        candidates.add(text);
+      }
+    });
   }
 }

@@ -29,15 +29,11 @@ final class ReplacedSettings {
       Map<String, List<String>> kept = configuration.namesByKind(newYaml);
       configuration
           .namesByKind(oldYaml)
-          .forEach(
-              (kind, names) ->
-                  names.stream()
-                      .filter(name -> !kept.get(kind).contains(name))
-                      .forEach(
-                          name ->
-                              removedByKind
-                                  .computeIfAbsent(kind, any -> new LinkedHashSet<>())
-                                  .add(name)));
+          .forEach((kind, names) ->
+              names.stream()
+                  .filter(name -> !kept.get(kind).contains(name))
+                  .forEach(name ->
+                      removedByKind.computeIfAbsent(kind, any -> new LinkedHashSet<>()).add(name)));
     }
   }
 

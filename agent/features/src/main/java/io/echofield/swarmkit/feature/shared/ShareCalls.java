@@ -86,10 +86,9 @@ final class ShareCalls {
         client.query(node -> choice.resolve(node).machines().stream().map(node::nameOf).toList());
     List<String> changed =
         names.stream()
-            .filter(
-                name ->
-                    arguments.optionalText("text").isPresent()
-                        || versions.isShared(NODE_LABEL_PREFIX + name, arguments.flag("previous")))
+            .filter(name ->
+                arguments.optionalText("text").isPresent()
+                    || versions.isShared(NODE_LABEL_PREFIX + name, arguments.flag("previous")))
             .toList();
     Map<Optional<SharedContent>, SortedMap<String, String>> headByContent = new HashMap<>();
     Map<String, Object> document = Map.of();
@@ -142,13 +141,12 @@ final class ShareCalls {
         .filter(name -> !name.equals(context.name().text()))
         .ifPresent(name -> document.put(REPLACES_FIELD, name));
     String file = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
-    last.ifPresent(
-        old ->
-            replaced.add(
-                old.file(),
-                client.query(old::intactContent).orElse(SharedContent.NONE).yaml(),
-                file,
-                draft.content().orElse(SharedContent.NONE).yaml()));
+    last.ifPresent(old ->
+        replaced.add(
+            old.file(),
+            client.query(old::intactContent).orElse(SharedContent.NONE).yaml(),
+            file,
+            draft.content().orElse(SharedContent.NONE).yaml()));
     replaced.addTo(document);
     document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
@@ -198,11 +196,10 @@ final class ShareCalls {
         .newest()
         .filter(share -> !share.isStop() && !share.label().isEmpty())
         .map(Rollout::label)
-        .filter(
-            other ->
-                other.startsWith(NODE_LABEL_PREFIX)
-                    ? nodes.contains(other.substring(NODE_LABEL_PREFIX.length()))
-                    : label.isEmpty() && hasMembers(other))
+        .filter(other ->
+            other.startsWith(NODE_LABEL_PREFIX)
+                ? nodes.contains(other.substring(NODE_LABEL_PREFIX.length()))
+                : label.isEmpty() && hasMembers(other))
         .toList();
   }
 
@@ -329,11 +326,10 @@ final class ShareCalls {
     Optional<String> given =
         arguments
             .optionalText("label")
-            .or(
-                () ->
-                    arguments.stringMap("labels").entrySet().stream()
-                        .map(one -> one.getKey() + "=" + one.getValue())
-                        .findFirst());
+            .or(() ->
+                arguments.stringMap("labels").entrySet().stream()
+                    .map(one -> one.getKey() + "=" + one.getValue())
+                    .findFirst());
     String label = given.orElse("");
     if (given.isPresent() && !Rollout.LABEL.matcher(label).matches()) {
       throw new IllegalArgumentException(
@@ -357,11 +353,10 @@ final class ShareCalls {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators can share settings; this machine is not an operator",
-          client.query(
-              node ->
-                  NodeNames.operators(node)
-                      .sorted(NaturalOrder.NAMES)
-                      .collect(Collectors.joining(" or ", "run the command on ", ""))));
+          client.query(node ->
+              NodeNames.operators(node)
+                  .sorted(NaturalOrder.NAMES)
+                  .collect(Collectors.joining(" or ", "run the command on ", ""))));
     }
   }
 

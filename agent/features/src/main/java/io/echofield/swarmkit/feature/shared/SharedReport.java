@@ -82,14 +82,10 @@ final class SharedReport {
       row.put("rules", counts.rules());
       row.put("schedules", counts.schedules());
     }
-    firstReleaseRowsByYaml.forEach(
-        (yaml, rows) ->
-            configuration.unsupportedFeatures(yaml).forEach(phrase -> addDetail(rows, phrase)));
-    answeredRowsByYaml.forEach(
-        (yaml, rows) ->
-            configuration
-                .maskedKeys(yaml)
-                .forEach((release, keys) -> addLacking(rows, release, keys)));
+    firstReleaseRowsByYaml.forEach((yaml, rows) ->
+        configuration.unsupportedFeatures(yaml).forEach(phrase -> addDetail(rows, phrase)));
+    answeredRowsByYaml.forEach((yaml, rows) ->
+        configuration.maskedKeys(yaml).forEach((release, keys) -> addLacking(rows, release, keys)));
     return Documents.of("config.shared")
         .with("settings", settings)
         .with("ignored", ignored)
@@ -162,14 +158,11 @@ final class SharedReport {
         "nodes",
         members(node)
             // A radio link delivers answers but not labels.
-            .filter(
-                one ->
-                    hasLabel(node, one, share.label())
-                        || (node.profile(one.author()).isEmpty()
-                            && answers.containsKey(one.author())))
-            .map(
-                one ->
-                    machineRow(one, share, content, Optional.ofNullable(answers.get(one.author()))))
+            .filter(one ->
+                hasLabel(node, one, share.label())
+                    || (node.profile(one.author()).isEmpty() && answers.containsKey(one.author())))
+            .map(one ->
+                machineRow(one, share, content, Optional.ofNullable(answers.get(one.author()))))
             .toList());
     return row;
   }

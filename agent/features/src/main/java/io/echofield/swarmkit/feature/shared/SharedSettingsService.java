@@ -104,11 +104,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
       }
     }
     List<LaterMembers> later =
-        client.query(
-            node ->
-                node.ledger().isOperator(node.self())
-                    ? LaterMembers.find(node, versions)
-                    : List.of());
+        client.query(node ->
+            node.ledger().isOperator(node.self()) ? LaterMembers.find(node, versions) : List.of());
     problems =
         Stream.concat(
                 answers.entrySet().stream().map(SharedSettingsService::problem),
@@ -124,12 +121,10 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
       // settings.
       wanted
           .values()
-          .removeIf(
-              text ->
-                  activeTexts.contains(text)
-                      || (text.yaml().isEmpty()
-                          && activeTexts.stream()
-                              .noneMatch(one -> one.label().equals(text.label()))));
+          .removeIf(text ->
+              activeTexts.contains(text)
+                  || (text.yaml().isEmpty()
+                      && activeTexts.stream().noneMatch(one -> one.label().equals(text.label()))));
       wanted.keySet().forEach(share -> answers.put(share, waits));
       boolean unused = sendAnswers(answers);
       return false;
@@ -138,12 +133,11 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     }
     if (!wanted.isEmpty()) {
       Map<SharedText, List<String>> all = configuration.remarks(texts);
-      wanted.forEach(
-          (share, text) ->
-              answers.put(
-                  share,
-                  RolloutRemarks.applied(
-                      share.newerLines().isPresent(), all.getOrDefault(text, List.of()))));
+      wanted.forEach((share, text) ->
+          answers.put(
+              share,
+              RolloutRemarks.applied(
+                  share.newerLines().isPresent(), all.getOrDefault(text, List.of()))));
     }
     ExpectedPresence.announce(versions, configuration, client);
     return sendAnswers(answers);

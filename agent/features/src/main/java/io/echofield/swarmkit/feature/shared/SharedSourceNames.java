@@ -51,17 +51,14 @@ final class SharedSourceNames implements ExpectedSources {
     return core.roster().members().stream()
         .filter(
             member -> !member.hasAuthority() && SharedReport.hasLabel(core, member, share.label()))
-        .filter(
-            member ->
-                core.board().viewIfReachable(member.author(), core.now().wallMillis()).isEmpty())
-        .filter(
-            member ->
-                core.profile(member.author())
-                    .flatMap(NodeProfile::consent)
-                    .map(
-                        consent ->
-                            consent.needs().stream().noneMatch(SharedSourceNames::allowsSources))
-                    .orElse(true))
+        .filter(member ->
+            core.board().viewIfReachable(member.author(), core.now().wallMillis()).isEmpty())
+        .filter(member ->
+            core.profile(member.author())
+                .flatMap(NodeProfile::consent)
+                .map(
+                    consent -> consent.needs().stream().noneMatch(SharedSourceNames::allowsSources))
+                .orElse(true))
         .map(member -> member.name().text())
         .toList();
   }

@@ -118,11 +118,10 @@ public final class TrafficCounter implements AutoCloseable {
    */
   @Override
   public void close() {
-    executor.execute(
-        () -> {
-          Now unused = count();
-          write();
-        });
+    executor.execute(() -> {
+      Now unused = count();
+      write();
+    });
     executor.shutdown();
     boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }

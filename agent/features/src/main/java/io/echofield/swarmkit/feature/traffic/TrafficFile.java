@@ -95,9 +95,8 @@ final class TrafficFile {
     Map<String, Object> days = new LinkedHashMap<>();
     usage
         .days()
-        .forEach(
-            (day, amount) ->
-                days.put(day.toString(), List.of(amount.bytes(), amount.unthrottledBytes())));
+        .forEach((day, amount) ->
+            days.put(day.toString(), List.of(amount.bytes(), amount.unthrottledBytes())));
     return new Row()
         .with(START_KEY, Instant.ofEpochMilli(usage.startWallMillis()).toString())
         .with(SLOWDOWN_KEY, usage.slowdown())

@@ -89,12 +89,11 @@ final class TrafficMeter {
     this.tariffs = Map.copyOf(tariffs);
     this.lastCountedAt = now;
     this.steadySinceMono = now.monoMillis();
-    saved.forEach(
-        (link, each) -> {
-          LinkUsage usage = new LinkUsage(zone, each.startWallMillis, each.days);
-          boolean saves = tariffs.getOrDefault(link, Tariff.OPEN).hasBudget();
-          stateByLink.put(link, new LinkState(usage, saves ? each.slowdown : 1, now.monoMillis()));
-        });
+    saved.forEach((link, each) -> {
+      LinkUsage usage = new LinkUsage(zone, each.startWallMillis, each.days);
+      boolean saves = tariffs.getOrDefault(link, Tariff.OPEN).hasBudget();
+      stateByLink.put(link, new LinkState(usage, saves ? each.slowdown : 1, now.monoMillis()));
+    });
     tariffs.keySet().forEach(link -> stateOf(link, now));
   }
 
@@ -145,17 +144,16 @@ final class TrafficMeter {
     if (WallTime.isPlausible(now.wallMillis())
         && now.monoMillis() - steadySinceMono > LinkUsage.REDATE_WINDOW_MILLIS) {
       steadySinceMono = now.monoMillis();
-      stateByLink.forEach(
-          (link, state) -> {
-            long moved = state.usage.fixImpossibleDates(now);
-            if (moved > 0) {
-              LOG.info(
-                  "link={} traffic=corrected bytes={} reason=\"traffic with an invalid date"
-                      + " was moved to today\"",
-                  link,
-                  moved);
-            }
-          });
+      stateByLink.forEach((link, state) -> {
+        long moved = state.usage.fixImpossibleDates(now);
+        if (moved > 0) {
+          LOG.info(
+              "link={} traffic=corrected bytes={} reason=\"traffic with an invalid date"
+                  + " was moved to today\"",
+              link,
+              moved);
+        }
+      });
     }
   }
 
@@ -166,14 +164,13 @@ final class TrafficMeter {
    */
   synchronized SortedMap<LinkName, Integer> updateSlowdowns(Now now) {
     SortedMap<LinkName, Integer> slowdowns = new TreeMap<>();
-    tariffs.forEach(
-        (link, tariff) -> {
-          if (tariff.hasBudget()) {
-            LinkState state = stateByLink.get(link);
-            adapt(now, link, state, tariff.monthBytesMax());
-            slowdowns.put(link, state.slowdown);
-          }
-        });
+    tariffs.forEach((link, tariff) -> {
+      if (tariff.hasBudget()) {
+        LinkState state = stateByLink.get(link);
+        adapt(now, link, state, tariff.monthBytesMax());
+        slowdowns.put(link, state.slowdown);
+      }
+    });
     return slowdowns;
   }
 
@@ -224,14 +221,13 @@ final class TrafficMeter {
   /** Returns a link's traffic; empty if that is not counted. */
   synchronized Optional<DataUse> usage(Now now, LinkName link) {
     return Optional.ofNullable(stateByLink.get(link))
-        .map(
-            state ->
-                new DataUse(
-                    state.usage.todayBytes(now),
-                    state.usage.monthBytes(now),
-                    monthlyForecast(now, state.usage),
-                    Optional.ofNullable(tariffs.get(link)),
-                    state.slowdown));
+        .map(state ->
+            new DataUse(
+                state.usage.todayBytes(now),
+                state.usage.monthBytes(now),
+                monthlyForecast(now, state.usage),
+                Optional.ofNullable(tariffs.get(link)),
+                state.slowdown));
   }
 
   private OptionalLong monthlyForecast(Now now, LinkUsage usage) {
@@ -247,14 +243,13 @@ final class TrafficMeter {
   /** Returns the usage to save. */
   synchronized SortedMap<LinkName, SavedUsage> snapshot() {
     SortedMap<LinkName, SavedUsage> saved = new TreeMap<>();
-    stateByLink.forEach(
-        (link, state) -> {
-          if (!state.usage.days().isEmpty()) {
-            saved.put(
-                link,
-                new SavedUsage(state.usage.startWallMillis(), state.slowdown, state.usage.days()));
-          }
-        });
+    stateByLink.forEach((link, state) -> {
+      if (!state.usage.days().isEmpty()) {
+        saved.put(
+            link,
+            new SavedUsage(state.usage.startWallMillis(), state.slowdown, state.usage.days()));
+      }
+    });
     while (saved.size() > LINKS_MAX) {
       saved.remove(
           saved.entrySet().stream()

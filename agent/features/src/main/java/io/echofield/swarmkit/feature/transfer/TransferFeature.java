@@ -167,12 +167,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
       return Optional.of(new PacketRoute(Optional.empty(), false, false));
     }
     return TransferRouter.likelyHop(member, core, node.driver())
-        .map(
-            hop ->
-                new PacketRoute(
-                    Optional.of(hop.link()),
-                    hop.cost() == Hop.Cost.MONEY,
-                    core.isSlowToReach(member)));
+        .map(hop ->
+            new PacketRoute(
+                Optional.of(hop.link()), hop.cost() == Hop.Cost.MONEY, core.isSlowToReach(member)));
   }
 
   @Override
@@ -197,12 +194,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   private void onNote(Author author, Bytes note) {
-    noteListeners.forEach(
-        (subject, listener) -> {
-          if (note.startsWith(subject.prefix())) {
-            listener.accept(author, note.slice(1, note.size()));
-          }
-        });
+    noteListeners.forEach((subject, listener) -> {
+      if (note.startsWith(subject.prefix())) {
+        listener.accept(author, note.slice(1, note.size()));
+      }
+    });
   }
 
   Cargo cargo() {
@@ -228,11 +224,10 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     try {
       node.client()
           .query(core -> absentOperator(job, core))
-          .ifPresent(
-              creator ->
-                  parts()
-                      .outputCargo()
-                      .add(TaskOutputs.attemptName(job.task(), job.gen(), job.term()), creator));
+          .ifPresent(creator ->
+              parts()
+                  .outputCargo()
+                  .add(TaskOutputs.attemptName(job.task(), job.gen(), job.term()), creator));
     } catch (RuntimeException e) {
       // The action must run anyway, and its output can still be fetched.
       LOG.debug("output=not-offered reason=\"{}\"", e.toString());
@@ -352,10 +347,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   @Override
   public Optional<Journey> journey(TaskView task, SwarmNode core) {
     return partsIfCreated()
-        .flatMap(
-            made ->
-                Transfer.ofTaskOrInput(task, core.self())
-                    .flatMap(transfer -> list(made).journey(transfer, core)));
+        .flatMap(made ->
+            Transfer.ofTaskOrInput(task, core.self())
+                .flatMap(transfer -> list(made).journey(transfer, core)));
   }
 
   @Override

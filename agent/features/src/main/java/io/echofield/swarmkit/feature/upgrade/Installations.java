@@ -103,10 +103,9 @@ public final class Installations implements Sealing.Declared {
     return new InstallationList(
         current().stream()
             .filter(one -> one.value().getPackagesCount() > 0)
-            .map(
-                one ->
-                    new InstallationList.Installed(
-                        one.authorName(), List.copyOf(one.value().getPackagesList())))
+            .map(one ->
+                new InstallationList.Installed(
+                    one.authorName(), List.copyOf(one.value().getPackagesList())))
             .toList());
   }
 
@@ -114,15 +113,13 @@ public final class Installations implements Sealing.Declared {
   private List<StoredRecord<Installation>> current() {
     List<StoredRecord<Installation>> all = node.records().current(TYPE);
     return node.client()
-        .query(
-            core ->
-                all.stream()
-                    .filter(
-                        one ->
-                            new PeerAbilities(core, one.author())
-                                .version()
-                                .equals(one.value().getVersion()))
-                    .toList());
+        .query(core ->
+            all.stream()
+                .filter(one ->
+                    new PeerAbilities(core, one.author())
+                        .version()
+                        .equals(one.value().getVersion()))
+                .toList());
   }
 
   /**

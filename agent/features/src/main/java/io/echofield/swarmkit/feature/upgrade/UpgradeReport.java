@@ -64,11 +64,10 @@ final class UpgradeReport {
   }
 
   void start() {
-    driver.addHook(
-        (any, node, now) -> {
-          runningUpgrade(node).ifPresent(job -> timer.schedule(POLL_MILLIS));
-          return Long.MAX_VALUE;
-        });
+    driver.addHook((any, node, now) -> {
+      runningUpgrade(node).ifPresent(job -> timer.schedule(POLL_MILLIS));
+      return Long.MAX_VALUE;
+    });
   }
 
   private Optional<Job.RunAction> runningUpgrade(SwarmNode node) {
@@ -119,11 +118,10 @@ final class UpgradeReport {
         && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       onTrial.accept(job);
       trialNote =
-          client.query(
-              node ->
-                  node.ledger().reader().history(task, 0, ENTRIES_MAX).stream()
-                      .filter(stored -> stored.entry().author().equals(node.self()))
-                      .reduce((earlier, later) -> later));
+          client.query(node ->
+              node.ledger().reader().history(task, 0, ENTRIES_MAX).stream()
+                  .filter(stored -> stored.entry().author().equals(node.self()))
+                  .reduce((earlier, later) -> later));
     }
     confirmed = confirmed || (trialNote.isPresent() && client.query(this::isConfirmed));
     if (!reachedRoot && System.nanoTime() - nextRootCallNanos >= 0) {

@@ -105,10 +105,8 @@ final class UpgradeRolls implements GroupHook {
   private static boolean hasOwnersScript(SwarmNode core, Author machine) {
     return core.profile(machine).stream()
         .flatMap(profile -> profile.actions().stream())
-        .anyMatch(
-            one ->
-                one.name().equals(UpgradeConsent.ACTION)
-                    && UpgradeTexts.isOwnersScript(one.help()));
+        .anyMatch(one ->
+            one.name().equals(UpgradeConsent.ACTION) && UpgradeTexts.isOwnersScript(one.help()));
   }
 
   @Override

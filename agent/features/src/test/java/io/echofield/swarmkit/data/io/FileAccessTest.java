@@ -155,14 +155,13 @@ class FileAccessTest {
   void aFailureLeavesOnlyTheOldFile() throws IOException {
     Path file = file("600");
 
-    assertThatThrownBy(
-            () ->
-                FileAccess.save(
-                    file,
-                    0,
-                    out -> {
-                      throw new IOException("cut");
-                    }))
+    assertThatThrownBy(() ->
+            FileAccess.save(
+                file,
+                0,
+                out -> {
+                  throw new IOException("cut");
+                }))
         .hasMessage("cut");
     try (Stream<Path> all = Files.list(folder)) {
       assertThat(all).containsExactly(file);

@@ -167,12 +167,11 @@ public final class SimulatedTree implements FileTree {
       files.put(path, synced ? inode.syncedData : inode.content());
     }
     (synced ? inode.syncedNames : inode.names)
-        .forEach(
-            (name, child) -> {
-              if (!name.startsWith(".")) {
-                addFiles(TreePaths.child(path, name), child, synced, files);
-              }
-            });
+        .forEach((name, child) -> {
+          if (!name.startsWith(".")) {
+            addFiles(TreePaths.child(path, name), child, synced, files);
+          }
+        });
   }
 
   /** Durably writes a file in place, as another program would. */
@@ -263,15 +262,14 @@ public final class SimulatedTree implements FileTree {
   @Override
   public Optional<Stat> stat(String path) {
     return find(path)
-        .map(
-            inode ->
-                new Stat(
-                    inode.isFolder ? Kind.FOLDER : Kind.FILE,
-                    inode.data.length,
-                    inode.modified,
-                    inode.fingerprint,
-                    0644,
-                    inode.number));
+        .map(inode ->
+            new Stat(
+                inode.isFolder ? Kind.FOLDER : Kind.FILE,
+                inode.data.length,
+                inode.modified,
+                inode.fingerprint,
+                0644,
+                inode.number));
   }
 
   @Override

@@ -152,14 +152,13 @@ class DestinationWorkerTest {
         };
     DestinationWorker busy = new DestinationWorker(slow, System::nanoTime);
     Thread sender =
-        new Thread(
-            () -> {
-              try {
-                busy.send(NOTICE, 0);
-              } catch (DeliveryException e) {
-                throw new AssertionError(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            busy.send(NOTICE, 0);
+          } catch (DeliveryException e) {
+            throw new AssertionError(e);
+          }
+        });
     sender.start();
     begun.await();
     assertThat(busy.needsAttention()).isFalse();

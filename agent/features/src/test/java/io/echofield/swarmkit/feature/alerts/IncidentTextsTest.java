@@ -260,9 +260,8 @@ class IncidentTextsTest {
   void aLongAlertKeepsItsCommand() {
     Reading[] faults =
         IntStream.range(0, 6)
-            .mapToObj(
-                i ->
-                    new Reading("irrigation_controller_zone_" + i + "_up", 0, HealthState.CRITICAL))
+            .mapToObj(i ->
+                new Reading("irrigation_controller_zone_" + i + "_up", 0, HealthState.CRITICAL))
             .toArray(Reading[]::new);
     AlertedMachine ill = waiting(StalledTask.Kind.APPROVAL, HealthState.CRITICAL, faults);
 

@@ -139,11 +139,10 @@ class ReleasedGroupsTest {
             "texts ba7816bf",
             GroupNote.Scripts.of(Stream.of("abc")));
 
-    notes.forEach(
-        (text, note) -> {
-          assertThat(note.text()).isEqualTo(text);
-          assertThat(GroupNote.read(text)).contains(note);
-        });
+    notes.forEach((text, note) -> {
+      assertThat(note.text()).isEqualTo(text);
+      assertThat(GroupNote.read(text)).contains(note);
+    });
     assertThat(GroupNote.read("approved by me")).isEmpty();
   }
 

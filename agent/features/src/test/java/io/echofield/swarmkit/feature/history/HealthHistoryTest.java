@@ -184,11 +184,10 @@ class HealthHistoryTest {
       feed(history, web(i % 4 != 1));
     }
     List<Sample> summaries = new ArrayList<>();
-    history.read(
-        () -> {
-          history.forEachSummary(summaries::add);
-          return true;
-        });
+    history.read(() -> {
+      history.forEachSummary(summaries::add);
+      return true;
+    });
 
     assertThat(summaries).hasSize(144 + 24);
     assertThat(summaries.subList(0, 3))
@@ -390,11 +389,10 @@ class HealthHistoryTest {
 
   private static List<Sample> samples(HealthHistory history) throws IOException {
     List<Sample> samples = new ArrayList<>();
-    history.read(
-        () -> {
-          history.forEach(samples::add);
-          return true;
-        });
+    history.read(() -> {
+      history.forEach(samples::add);
+      return true;
+    });
     return samples;
   }
 

@@ -63,11 +63,10 @@ class HistorySliceTest {
     feed(history, days, NOW);
     long bytes = fetch(NOW, bytesMax);
     List<Sample> own = new ArrayList<>();
-    history.read(
-        () -> {
-          history.forEachSummary(own::add);
-          return 0;
-        });
+    history.read(() -> {
+      history.forEachSummary(own::add);
+      return 0;
+    });
     assertThat(samples()).hasSize(144 * days).isEqualTo(own);
     assertThat(bytes / days).isLessThan(TEN_MINUTES.bytesPerDay());
   }
@@ -84,12 +83,11 @@ class HistorySliceTest {
     fetch(clock, 16_384);
     assertThat(periods())
         .singleElement()
-        .satisfies(
-            period ->
-                assertThat(period)
-                    .containsEntry("from", Instant.ofEpochMilli(NOW - DAY).toString())
-                    .containsEntry("seconds", 3_600L)
-                    .containsEntry("why", "no process"));
+        .satisfies(period ->
+            assertThat(period)
+                .containsEntry("from", Instant.ofEpochMilli(NOW - DAY).toString())
+                .containsEntry("seconds", 3_600L)
+                .containsEntry("why", "no process"));
   }
 
   @ParameterizedTest(name = "clock set: {0}")

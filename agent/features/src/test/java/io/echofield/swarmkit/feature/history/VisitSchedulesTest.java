@@ -141,11 +141,10 @@ class VisitSchedulesTest {
         carrier.parcels().crash(true);
         carrier
             .node()
-            .ifPresent(
-                van -> {
-                  van.restart();
-                  van.relayReportsOf(List.of(station.author()));
-                });
+            .ifPresent(van -> {
+              van.restart();
+              van.relayReportsOf(List.of(station.author()));
+            });
         tell(carrier.parcels() + " loses power");
       }
       default -> {}

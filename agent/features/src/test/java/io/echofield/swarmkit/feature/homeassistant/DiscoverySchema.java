@@ -106,14 +106,13 @@ final class DiscoverySchema {
     Map<String, Map<String, Object>> components =
         (Map<String, Map<String, Object>>) document.get("components");
     Set<Object> ids = new TreeSet<>();
-    components.forEach(
-        (name, component) -> {
-          component(name, component);
-          if (component.size() > 1) {
-            assertThat(component).as(name).containsKey("unique_id");
-            assertThat(ids.add(component.get("unique_id"))).as(name).isTrue();
-          }
-        });
+    components.forEach((name, component) -> {
+      component(name, component);
+      if (component.size() > 1) {
+        assertThat(component).as(name).containsKey("unique_id");
+        assertThat(ids.add(component.get("unique_id"))).as(name).isTrue();
+      }
+    });
     return document;
   }
 

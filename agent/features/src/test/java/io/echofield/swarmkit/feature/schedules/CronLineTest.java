@@ -46,9 +46,8 @@ class CronLineTest {
     Random random = new Random(SEED + name.hashCode());
     List<LocalDateTime> clock =
         LongStream.rangeClosed(0, MINUTES)
-            .mapToObj(
-                minute ->
-                    LocalDateTime.ofInstant(Instant.ofEpochMilli(BEGIN + minute * MINUTE), zone))
+            .mapToObj(minute ->
+                LocalDateTime.ofInstant(Instant.ofEpochMilli(BEGIN + minute * MINUTE), zone))
             .toList();
     for (int i = 0; i < LINES_PER_ZONE; i++) {
       RandomCronLine line = new RandomCronLine(random);

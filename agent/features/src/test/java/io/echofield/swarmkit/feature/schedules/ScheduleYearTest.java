@@ -283,9 +283,8 @@ class ScheduleYearTest {
       long start = made.get(i);
       Optional<Episode> cut =
           episodes.stream()
-              .filter(
-                  each ->
-                      powerBack(each) > each.from() && before < each.from() && start >= each.from())
+              .filter(each ->
+                  powerBack(each) > each.from() && before < each.from() && start >= each.from())
               .findFirst();
       if (cut.isPresent()) {
         assertThat(start - powerBack(cut.get())).isBetween(0L, INTERVAL + SLACK);

@@ -272,10 +272,9 @@ class SchedulerTest {
     machine.runFor(3 * DAY);
     assertThat(machine.ledger).containsExactly("open");
     assertThat(machine.status().waitReason().orElseThrow().is(WaitCode.WAIT_APPROVAL)).isTrue();
-    machine.open.forEach(
-        task ->
-            machine.scheduler.onActionEnded(
-                new Scheduler.Completion(task, new ActionName("maps"), Map.of(), FULL, false)));
+    machine.open.forEach(task ->
+        machine.scheduler.onActionEnded(
+            new Scheduler.Completion(task, new ActionName("maps"), Map.of(), FULL, false)));
     machine.open.clear();
     machine.runFor(DAY);
 

@@ -146,13 +146,12 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   /** Returns the starts as local times: {@code 03-28T03:00+02:00}. */
   List<String> startTimes() {
     return starts.stream()
-        .map(
-            start ->
-                Instant.ofEpochMilli(start.millis())
-                    .atZone(zone)
-                    .toOffsetDateTime()
-                    .toString()
-                    .substring(5))
+        .map(start ->
+            Instant.ofEpochMilli(start.millis())
+                .atZone(zone)
+                .toOffsetDateTime()
+                .toString()
+                .substring(5))
         .toList();
   }
 
@@ -218,10 +217,9 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
 
   @Override
   public boolean isRunning(TaskId run) {
-    ofRoot.ifPresent(
-        end ->
-            scheduler.onActionEnded(
-                new Scheduler.Completion(run, new ActionName("of-root"), Map.of(), end, true)));
+    ofRoot.ifPresent(end ->
+        scheduler.onActionEnded(
+            new Scheduler.Completion(run, new ActionName("of-root"), Map.of(), end, true)));
     return running.stream().anyMatch(one -> one.id().equals(run));
   }
 

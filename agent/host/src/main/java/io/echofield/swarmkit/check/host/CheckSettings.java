@@ -42,12 +42,11 @@ public record CheckSettings(
    * mqtt} checks.
    */
   public List<String> namedReadings() {
-    return readings.orElseGet(
-        () ->
-            named.stream()
-                .filter(check -> check.subject() instanceof MqttSensor)
-                .map(NamedCheck::name)
-                .limit(HealthReport.NAMED_MAX)
-                .toList());
+    return readings.orElseGet(() ->
+        named.stream()
+            .filter(check -> check.subject() instanceof MqttSensor)
+            .map(NamedCheck::name)
+            .limit(HealthReport.NAMED_MAX)
+            .toList());
   }
 }

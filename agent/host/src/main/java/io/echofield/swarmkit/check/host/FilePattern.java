@@ -110,13 +110,12 @@ record FilePattern(Path pattern) {
     StringBuilder regex = new StringBuilder(name.startsWith(".") ? "" : "(?!\\.)");
     name.codePoints()
         .mapToObj(Character::toString)
-        .map(
-            each ->
-                switch (each) {
-                  case "*" -> ".*";
-                  case "?" -> ".";
-                  default -> Pattern.quote(each);
-                })
+        .map(each ->
+            switch (each) {
+              case "*" -> ".*";
+              case "?" -> ".";
+              default -> Pattern.quote(each);
+            })
         .forEach(regex::append);
     return Pattern.compile(regex.toString(), Pattern.DOTALL);
   }

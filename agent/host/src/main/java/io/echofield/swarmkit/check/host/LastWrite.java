@@ -74,12 +74,11 @@ final class LastWrite {
     } else {
       pollLog();
     }
-    return lastSnapshot.map(
-        written -> {
-          Path name = isPattern ? pattern.wildcardPart(written.path()) : file.getFileName();
-          boolean exists = Files.exists(written.path());
-          return new Silence(silentMillis(), exists ? Optional.of(name) : Optional.empty());
-        });
+    return lastSnapshot.map(written -> {
+      Path name = isPattern ? pattern.wildcardPart(written.path()) : file.getFileName();
+      boolean exists = Files.exists(written.path());
+      return new Silence(silentMillis(), exists ? Optional.of(name) : Optional.empty());
+    });
   }
 
   private void pollMatches(long toleratedMillis) throws IOException {
@@ -150,14 +149,13 @@ final class LastWrite {
     }
     FileSnapshot[] newest = new FileSnapshot[1];
     try {
-      fileSearch.run(
-          path -> {
-            Optional<FileSnapshot> found =
-                snapshot(path).filter(trace -> !trace.isFolder() && trace.bytes() >= bytesMin);
-            if (found.isPresent() && (newest[0] == null || found.get().isNewer(newest[0]))) {
-              newest[0] = found.get();
-            }
-          });
+      fileSearch.run(path -> {
+        Optional<FileSnapshot> found =
+            snapshot(path).filter(trace -> !trace.isFolder() && trace.bytes() >= bytesMin);
+        if (found.isPresent() && (newest[0] == null || found.get().isNewer(newest[0]))) {
+          newest[0] = found.get();
+        }
+      });
     } catch (AccessDeniedException e) {
       if (newest[0] == null) {
         throw e;

@@ -105,9 +105,8 @@ final class Prober {
     if (target.via().isEmpty() && (ThisUser.isRoot() || ping.isEmpty())) {
       probers.add(new Prober(target, deadline -> echo(target, deadline)));
     } else {
-      ping.ifPresent(
-          program ->
-              probers.add(new Prober(target, end -> ping(program, target, end), Optional.empty())));
+      ping.ifPresent(program ->
+          probers.add(new Prober(target, end -> ping(program, target, end), Optional.empty())));
     }
     return probers;
   }

@@ -41,10 +41,8 @@ public record SensorLimits(List<Threshold> thresholds) {
    */
   List<Threshold> crossedBy(long milli, List<Threshold> before) {
     return thresholds.stream()
-        .filter(
-            one ->
-                one.comparison()
-                    .holds(milli, before.contains(one) ? recoveryMilli(one) : one.milli()))
+        .filter(one ->
+            one.comparison().holds(milli, before.contains(one) ? recoveryMilli(one) : one.milli()))
         .sorted(Comparator.comparing(Threshold::state).reversed())
         .toList();
   }

@@ -106,15 +106,13 @@ final class ServiceCheck implements DetailedCheck {
     try {
       return services
           .uncachedStatus(config.service(), managerDeadline(deadlineNanos))
-          .map(
-              now ->
-                  switch (now.state()) {
-                    case STOPPED, UNREPORTED ->
-                        stoppedFindings("apparently stopped: " + now.reason());
-                    case STARTING ->
-                        now.restartLoop().isEmpty() ? detail("_starting", now.reason()) : probed;
-                    case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
-                  })
+          .map(now ->
+              switch (now.state()) {
+                case STOPPED, UNREPORTED -> stoppedFindings("apparently stopped: " + now.reason());
+                case STARTING ->
+                    now.restartLoop().isEmpty() ? detail("_starting", now.reason()) : probed;
+                case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
+              })
           .orElse(probed);
     } catch (IOException e) {
       return probed; // A hung service manager must not hide the failed probe.

@@ -131,10 +131,8 @@ final class ServiceProber {
     requireDisk(deadlineNanos);
     String fault =
         silence
-            .flatMap(
-                seen ->
-                    seen.newest()
-                        .map(name -> name + " silent for " + Spans.approximate(seen.millis())))
+            .flatMap(seen ->
+                seen.newest().map(name -> name + " silent for " + Spans.approximate(seen.millis())))
             .orElse("no file " + file);
     return new Result(fault, tooEarly, false);
   }

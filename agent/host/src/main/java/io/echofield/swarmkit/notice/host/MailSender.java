@@ -196,20 +196,18 @@ final class MailSender implements DeliveryService {
     boolean all = replies.size() == recipients && replies.stream().allMatch(Reply::isRefusal);
     return dialogue
         .refusal()
-        .or(
-            () ->
-                replies.stream()
-                    .filter(reply -> all || reply.code() == 421)
-                    .min(Comparator.comparing(Reply::isPermanent)));
+        .or(() ->
+            replies.stream()
+                .filter(reply -> all || reply.code() == 421)
+                .min(Comparator.comparing(Reply::isPermanent)));
   }
 
   private static boolean rejectsHeloName(SmtpDialogue dialogue, int recipients) {
     return !dialogue.isDataSent()
         && refusal(dialogue, recipients)
-            .filter(
-                reply ->
-                    (reply.command().matches("EHLO|HELO") && reply.isPermanent())
-                        || HELO_REJECTION.matcher(reply.text()).find())
+            .filter(reply ->
+                (reply.command().matches("EHLO|HELO") && reply.isPermanent())
+                    || HELO_REJECTION.matcher(reply.text()).find())
             .isPresent();
   }
 

@@ -116,13 +116,12 @@ public final class Template {
       return Optional.of(FOREIGN_PLACEHOLDER_ERROR);
     }
     return placeholderError(template)
-        .or(
-            () ->
-                isUsable(template, contentType)
-                    ? Optional.empty()
-                    : Optional.of(
-                        "is not valid JSON; check quotes and commas, and put placeholders in"
-                            + " quotes: \"{text}\""));
+        .or(() ->
+            isUsable(template, contentType)
+                ? Optional.empty()
+                : Optional.of(
+                    "is not valid JSON; check quotes and commas, and put placeholders in"
+                        + " quotes: \"{text}\""));
   }
 
   /**
@@ -141,11 +140,10 @@ public final class Template {
   /** Validates a webhook URL; see {@link #bodyError}. */
   public static Optional<String> urlError(String url) {
     return placeholderError(withoutUser(url))
-        .or(
-            () ->
-                isUsableUrl(url)
-                    ? Optional.empty()
-                    : Optional.of("must be a URL; write a lone % as %25"));
+        .or(() ->
+            isUsableUrl(url)
+                ? Optional.empty()
+                : Optional.of("must be a URL; write a lone % as %25"));
   }
 
   /** Whether release 0.1.0 accepts the webhook URL; see {@link #isUsable}. */
@@ -173,13 +171,12 @@ public final class Template {
         .map(placeholder -> placeholder.group(1))
         .filter(name -> !PLACEHOLDER_NAMES.contains(name))
         .findFirst()
-        .map(
-            name ->
-                "has an unknown placeholder {"
-                    + name
-                    + "}; use one of {"
-                    + String.join("}, {", PLACEHOLDER_NAMES)
-                    + "}");
+        .map(name ->
+            "has an unknown placeholder {"
+                + name
+                + "}; use one of {"
+                + String.join("}, {", PLACEHOLDER_NAMES)
+                + "}");
   }
 
   static Format formatOf(String template, String contentType) {
@@ -225,15 +222,14 @@ public final class Template {
   static String fill(String template, Format format, Alert alert) {
     return PLACEHOLDER
         .matcher(template)
-        .replaceAll(
-            placeholder ->
-                Matcher.quoteReplacement(
-                    PLACEHOLDER_NAMES.contains(placeholder.group(1))
-                        ? escape(
-                            placeholderValue(placeholder.group(1), alert),
-                            format,
-                            template.substring(0, placeholder.start()))
-                        : placeholder.group()));
+        .replaceAll(placeholder ->
+            Matcher.quoteReplacement(
+                PLACEHOLDER_NAMES.contains(placeholder.group(1))
+                    ? escape(
+                        placeholderValue(placeholder.group(1), alert),
+                        format,
+                        template.substring(0, placeholder.start()))
+                    : placeholder.group()));
   }
 
   /** Escapes twice for JSON within a form, as in {@code payload={"text": "{text}"}}. */

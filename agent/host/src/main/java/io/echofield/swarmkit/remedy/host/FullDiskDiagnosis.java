@@ -83,11 +83,10 @@ final class FullDiskDiagnosis {
     Map<String, FileSize> after = scanSizes();
     double seconds = (System.nanoTime() - start) / 1e9;
     List<FileSize> growth = new ArrayList<>();
-    after.forEach(
-        (key, file) -> {
-          long more = file.bytes() - bytesBefore(before, key, file);
-          growth.add(new FileSize(file.path(), Math.round(more / seconds)));
-        });
+    after.forEach((key, file) -> {
+      long more = file.bytes() - bytesBefore(before, key, file);
+      growth.add(new FileSize(file.path(), Math.round(more / seconds)));
+    });
     Optional<List<FileSize>> existing = filesOfLargestFolder(inFolder(after));
     return filesOfLargestFolder(growth)
         .filter(
@@ -154,12 +153,11 @@ final class FullDiskDiagnosis {
         .filter(use -> use.path().equals(file))
         .findFirst()
         .map(use -> ", written by " + use.pid() + " " + use.processName())
-        .or(
-            () ->
-                written.stream()
-                    .filter(use -> file.getParent().equals(use.path().getParent()))
-                    .max(Comparator.comparingLong(use -> bytesWritten(use.pid())))
-                    .map(use -> "; " + use.pid() + " " + use.processName() + " writes there"))
+        .or(() ->
+            written.stream()
+                .filter(use -> file.getParent().equals(use.path().getParent()))
+                .max(Comparator.comparingLong(use -> bytesWritten(use.pid())))
+                .map(use -> "; " + use.pid() + " " + use.processName() + " writes there"))
         .orElse("");
   }
 

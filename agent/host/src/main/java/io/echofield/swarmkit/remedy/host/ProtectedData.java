@@ -179,11 +179,10 @@ record ProtectedData(String description, List<String> markers, List<Path> exempt
 
     private boolean hasAllMarkers(ProtectedData data) {
       return data.markers.stream()
-          .allMatch(
-              mark ->
-                  seenMarkers.contains(firstElement(mark))
-                      && (!mark.contains("/")
-                          || Files.exists(folder.resolve(mark), LinkOption.NOFOLLOW_LINKS)));
+          .allMatch(mark ->
+              seenMarkers.contains(firstElement(mark))
+                  && (!mark.contains("/")
+                      || Files.exists(folder.resolve(mark), LinkOption.NOFOLLOW_LINKS)));
     }
   }
 }

@@ -62,13 +62,12 @@ public final class RestartHandler implements RemediationHandler {
         MachineCall.runWithin(deadlineNanos, end -> services.status(name, end));
     return service
         .map(found -> found.kind().displayName())
-        .orElseThrow(
-            () ->
-                RemedyException.untried(
-                    OneLine.result(
-                        "cannot find "
-                            + name
-                            + ": no unit, init script, container or network interface")));
+        .orElseThrow(() ->
+            RemedyException.untried(
+                OneLine.result(
+                    "cannot find "
+                        + name
+                        + ": no unit, init script, container or network interface")));
   }
 
   private static String describeProcess(Services.RestartResult restarted) {

@@ -61,14 +61,11 @@ class OldServersIT {
         run("openssl s_server -www -key key -cert cert -accept 127.0.0.1:" + port + options);
     await("the server listens", Duration.ofSeconds(20))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              assertThat(server.isAlive())
-                  .as(Files.readString(folder.resolve("openssl.log")))
-                  .isTrue();
-              new Socket(InetAddress.getLoopbackAddress(), port).close();
-              return true;
-            });
+        .until(() -> {
+          assertThat(server.isAlive()).as(Files.readString(folder.resolve("openssl.log"))).isTrue();
+          new Socket(InetAddress.getLoopbackAddress(), port).close();
+          return true;
+        });
     return Target.parse("https://127.0.0.1:" + port).fold(target -> target, reason -> null);
   }
 

@@ -137,15 +137,14 @@ class ReachCheckTest {
 
   private void answer(String text) {
     Thread thread =
-        new Thread(
-            () -> {
-              try (Socket socket = server.accept()) {
-                socket.getInputStream().read();
-                socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-              } catch (IOException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        new Thread(() -> {
+          try (Socket socket = server.accept()) {
+            socket.getInputStream().read();
+            socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+          } catch (IOException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -79,12 +79,11 @@ class ServiceCheckIT {
     awaitReading(check, UP);
     machine.signal("STOP");
     await(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              Findings hung = unanswered(check);
-              assertThat(hung.readings()).containsExactly(DOWN);
-              assertThat(hung.reasons()).containsEntry("web_up", NO_ANSWER);
-            });
+        .untilAsserted(() -> {
+          Findings hung = unanswered(check);
+          assertThat(hung.readings()).containsExactly(DOWN);
+          assertThat(hung.reasons()).containsEntry("web_up", NO_ANSWER);
+        });
     machine.signal("CONT");
     awaitReading(check, UP);
   }

@@ -348,10 +348,9 @@ class ServicesIT {
     long old = machine.pid();
     machine.signal("STOP");
     Thread restart =
-        new Thread(
-            () ->
-                assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
-                    .isNotNull());
+        new Thread(() ->
+            assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+                .isNotNull());
     restart.start();
     await().until(() -> !Files.exists(machine.pidFile()));
     restart.interrupt();

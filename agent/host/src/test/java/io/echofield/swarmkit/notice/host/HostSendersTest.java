@@ -281,11 +281,10 @@ class HostSendersTest {
       String address = "http://127.0.0.1:" + silent.getLocalPort() + "/";
       AlertSender way = ways.senderFor(Destination.of(Kind.URL, address));
       CompletableFuture<DeliveryException> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      DeliveryException.class,
-                      () -> way.send(NOTICE, System.nanoTime() + MILLISECONDS.toNanos(300))));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(
+                  DeliveryException.class,
+                  () -> way.send(NOTICE, System.nanoTime() + MILLISECONDS.toNanos(300))));
       DeliveryException e = Waits.resultOf(failure, Duration.ofSeconds(5));
       assertThat(e).hasMessage("webhook at 127.0.0.1 did not answer in time");
       assertThat(e.isPermanent()).isFalse();

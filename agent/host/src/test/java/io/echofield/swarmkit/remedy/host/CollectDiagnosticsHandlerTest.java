@@ -58,10 +58,9 @@ class CollectDiagnosticsHandlerTest {
 
   @Test
   void failuresHaveAReason() throws Exception {
-    assertThatThrownBy(
-            () ->
-                new CollectDiagnosticsHandler(data, () -> now, () -> "")
-                    .run(new TreeMap<>(Map.of("a", "b")), false, Long.MAX_VALUE))
+    assertThatThrownBy(() ->
+            new CollectDiagnosticsHandler(data, () -> now, () -> "")
+                .run(new TreeMap<>(Map.of("a", "b")), false, Long.MAX_VALUE))
         .isInstanceOf(RemedyException.class);
     Files.writeString(data.resolve("diagnostics"), "in the way");
     assertThatThrownBy(() -> run(false))

@@ -54,15 +54,15 @@ class FullDiskCausesIT {
     start(
         Texts.format(
             """
-        exec python3 -c '
-        import time
-        f = open("%s", "ab", 0)
-        start = time.monotonic()
-        while 1:
-            f.write(b"x" * (int((time.monotonic() - start) * 1e6) - f.tell()))
-            time.sleep(0.02)
-        '
-        """,
+            exec python3 -c '
+            import time
+            f = open("%s", "ab", 0)
+            start = time.monotonic()
+            while 1:
+                f.write(b"x" * (int((time.monotonic() - start) * 1e6) - f.tell()))
+                time.sleep(0.02)
+            '
+            """,
             log));
     await().until(() -> Files.exists(log));
     // A stall at either end of the measurement distorts the rate.
@@ -123,17 +123,17 @@ class FullDiskCausesIT {
     start(
         Texts.format(
             """
-        (exec 5>%1$s/notes; exec sleep 60) &
-        exec python3 -c '
-        import time
-        for i in range(99):
-            f = open("%1$s/video-%%d" %% i, "wb", 0)
-            %2$s
-            f.write(bytes(2600000))
-            f.truncate(%3$d)
-            f.close()
-        '
-        """,
+            (exec 5>%1$s/notes; exec sleep 60) &
+            exec python3 -c '
+            import time
+            for i in range(99):
+                f = open("%1$s/video-%%d" %% i, "wb", 0)
+                %2$s
+                f.write(bytes(2600000))
+                f.truncate(%3$d)
+                f.close()
+            '
+            """,
             spool, before, bytes));
   }
 

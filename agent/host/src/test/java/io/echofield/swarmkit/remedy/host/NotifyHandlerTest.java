@@ -79,10 +79,8 @@ class NotifyHandlerTest {
     assertThatThrownBy(() -> handler.run(new TreeMap<>(), false, Long.MAX_VALUE))
         .isInstanceOf(RemedyException.class)
         .hasMessage("parameter text is missing");
-    assertThatThrownBy(
-            () ->
-                handler.run(
-                    new TreeMap<>(Map.of("text", "a", "shell", "b")), false, Long.MAX_VALUE))
+    assertThatThrownBy(() ->
+            handler.run(new TreeMap<>(Map.of("text", "a", "shell", "b")), false, Long.MAX_VALUE))
         .hasMessage("parameter shell is not known to this handler");
   }
 

@@ -379,11 +379,10 @@ public final class DropLink extends RecordingLink {
       ownFolder.sync();
       stallTimer.recordProgress();
     }
-    kept.forEach(
-        (place, payload) -> {
-          pending.markWritten(place, payload);
-          recorder.recordSent(payload.size());
-        });
+    kept.forEach((place, payload) -> {
+      pending.markWritten(place, payload);
+      recorder.recordSent(payload.size());
+    });
     for (List<FrameFile.Frame> batch = pending.nextBatch();
         !batch.isEmpty();
         batch = pending.nextBatch()) {

@@ -98,10 +98,9 @@ final class PeerFolders {
       }
     }
     folderByNode.keySet().retainAll(present);
-    present.forEach(
-        node ->
-            folderByNode.computeIfAbsent(
-                node, any -> new PeerFolder(root.resolve(node.text()), node, sink, wallMillis)));
+    present.forEach(node ->
+        folderByNode.computeIfAbsent(
+            node, any -> new PeerFolder(root.resolve(node.text()), node, sink, wallMillis)));
     rejectedNames.retainAll(bad);
     bad.stream().filter(rejectedNames::add).forEach(this::reportRejected);
   }

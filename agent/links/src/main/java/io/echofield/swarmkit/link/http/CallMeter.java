@@ -77,9 +77,8 @@ final class CallMeter {
 
   private static int bytes(HttpHeaders headers) {
     return headers.map().entrySet().stream()
-        .flatMap(
-            header ->
-                header.getValue().stream().map(value -> header.getKey().length() + value.length()))
+        .flatMap(header ->
+            header.getValue().stream().map(value -> header.getKey().length() + value.length()))
         .mapToInt(length -> length + 4)
         .sum();
   }

@@ -102,13 +102,12 @@ final class Caller {
 
   private static boolean isSubscribedTo(Optional<Listening> subscription, Channel channel) {
     return subscription
-        .map(
-            requested ->
-                switch (requested) {
-                  case FEED -> channel == Channel.FEED;
-                  case TAILS -> channel == Channel.FEED || channel == Channel.TAIL;
-                  case ALL -> true;
-                })
+        .map(requested ->
+            switch (requested) {
+              case FEED -> channel == Channel.FEED;
+              case TAILS -> channel == Channel.FEED || channel == Channel.TAIL;
+              case ALL -> true;
+            })
         .orElse(channel != Channel.FEED);
   }
 

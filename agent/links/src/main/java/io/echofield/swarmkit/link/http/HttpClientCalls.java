@@ -219,11 +219,10 @@ final class HttpClientCalls {
             .header("Content-Type", CONTENT_TYPE)
             .POST(
                 HttpRequest.BodyPublishers.fromPublisher(
-                    HttpRequest.BodyPublishers.ofByteArrays(
-                        () ->
-                            Stream.concat(
-                                    Stream.of(head), batch.frames().stream().map(HttpWire::encode))
-                                .iterator()),
+                    HttpRequest.BodyPublishers.ofByteArrays(() ->
+                        Stream.concat(
+                                Stream.of(head), batch.frames().stream().map(HttpWire::encode))
+                            .iterator()),
                     bytes));
     return send(request, bytes, timeout, answerBytesMax);
   }
@@ -265,16 +264,15 @@ final class HttpClientCalls {
     CompletableFuture<DataInputStream> answer =
         responseFuture
             .orTimeout(timeout.toMillis() + 1_000 + bodyMillis, TimeUnit.MILLISECONDS)
-            .handle(
-                (response, failure) -> {
-                  meter.onCallEnd(failure == null);
-                  if (failure != null) {
-                    boolean unused = responseFuture.cancel(true);
-                    throw new CompletionException(toCallException(failure, status.get()));
-                  }
-                  headNanos.set(System.nanoTime() - headNanos.get());
-                  return read(response, bodyBytes == 0);
-                });
+            .handle((response, failure) -> {
+              meter.onCallEnd(failure == null);
+              if (failure != null) {
+                boolean unused = responseFuture.cancel(true);
+                throw new CompletionException(toCallException(failure, status.get()));
+              }
+              headNanos.set(System.nanoTime() - headNanos.get());
+              return read(response, bodyBytes == 0);
+            });
     return new PendingCall(responseFuture, answer, headNanos);
   }
 
@@ -317,10 +315,9 @@ final class HttpClientCalls {
               proxies
                   .refusalForStatus(target, status)
                   .map(HttpClientCalls::fault)
-                  .orElseGet(
-                      () ->
-                          HttpFault.ofStatus(
-                              status, response.headers().firstValue("Location"), address)),
+                  .orElseGet(() ->
+                      HttpFault.ofStatus(
+                          status, response.headers().firstValue("Location"), address)),
               status));
     }
     Optional<String> header = response.headers().firstValue(HttpWire.HEADER);

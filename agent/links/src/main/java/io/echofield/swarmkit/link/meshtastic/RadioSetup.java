@@ -65,16 +65,15 @@ record RadioSetup(
           SwarmChannel.NAME,
           removalCommand(command, place.getIndex()));
     }
-    return channel.map(
-        found ->
-            new RadioSetup(
-                radio.number(),
-                radio.device(),
-                radio.radioChannel(),
-                found,
-                radio.lora().getHops(),
-                notes(radio, found, link.openSwarm(), command),
-                command));
+    return channel.map(found ->
+        new RadioSetup(
+            radio.number(),
+            radio.device(),
+            radio.radioChannel(),
+            found,
+            radio.lora().getHops(),
+            notes(radio, found, link.openSwarm(), command),
+            command));
   }
 
   private static Map<String, String> notes(

@@ -70,11 +70,10 @@ record SwarmChannel(
     Place slot =
         findOwnSlot(radio)
             .or(() -> radio.slotByIndex.values().stream().filter(SwarmChannel::isFree).findFirst())
-            .orElseThrow(
-                () ->
-                    new RadioFault(
-                        "the radio has no free slot for the channel " + NAME,
-                        "delete one of its channels, or name one by `channel:`"));
+            .orElseThrow(() ->
+                new RadioFault(
+                    "the radio has no free slot for the channel " + NAME,
+                    "delete one of its channels, or name one by `channel:`"));
     return Place.newBuilder()
         .setIndex(slot.getIndex())
         .setRole(SECONDARY)

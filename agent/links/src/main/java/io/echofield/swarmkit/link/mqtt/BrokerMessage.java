@@ -23,11 +23,8 @@ public record BrokerMessage(
   public static boolean hasLegalCharacters(String topic) {
     return topic
         .codePoints()
-        .noneMatch(
-            c ->
-                Character.isISOControl(c)
-                    || (c >= 0xfdd0 && c <= 0xffff)
-                    || (c & 0xfffe) == 0xfffe);
+        .noneMatch(c ->
+            Character.isISOControl(c) || (c >= 0xfdd0 && c <= 0xffff) || (c & 0xfffe) == 0xfffe);
   }
 
   /**
@@ -56,10 +53,8 @@ public record BrokerMessage(
         + topicBytes()
         + payload.size()
         + properties.stream()
-            .mapToInt(
-                pair ->
-                    PROPERTY_OVERHEAD_BYTES
-                        + (pair.getKey() + pair.getValue()).getBytes(UTF_8).length)
+            .mapToInt(pair ->
+                PROPERTY_OVERHEAD_BYTES + (pair.getKey() + pair.getValue()).getBytes(UTF_8).length)
             .sum();
   }
 }

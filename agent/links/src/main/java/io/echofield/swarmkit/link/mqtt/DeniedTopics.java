@@ -81,14 +81,12 @@ final class DeniedTopics {
   synchronized List<SetAside> setAside(Function<String, MqttFault> faultOfTopic) {
     List<SetAside> all = new ArrayList<>();
     new TreeMap<>(tallyByTopic)
-        .forEach(
-            (topic, tally) -> {
-              if (tally.frames > 0) {
-                MqttFault fault = faultOfTopic.apply(topic);
-                all.add(
-                    new SetAside(topic, tally.frames, tally.bytes, fault.reason(), fault.advice()));
-              }
-            });
+        .forEach((topic, tally) -> {
+          if (tally.frames > 0) {
+            MqttFault fault = faultOfTopic.apply(topic);
+            all.add(new SetAside(topic, tally.frames, tally.bytes, fault.reason(), fault.advice()));
+          }
+        });
     return all;
   }
 

@@ -72,9 +72,8 @@ final class Mqtt3Connection implements BrokerConnection {
     hello.password().ifPresent(options::setPassword);
     hello
         .will()
-        .ifPresent(
-            will ->
-                options.setWill(will.topic(), will.json().toArray(), will.qos(), will.retained()));
+        .ifPresent(will ->
+            options.setWill(will.topic(), will.json().toArray(), will.qos(), will.retained()));
     return options;
   }
 
@@ -145,15 +144,9 @@ final class Mqtt3Connection implements BrokerConnection {
       throws ConnectException {
     boolean retained = message.retained() && limits.retainAvailable();
     Ack ack = new Ack(code -> listener.onPublishAck(itemId, code));
-    Paho.run(
-        () ->
-            client.publish(
-                message.topic(),
-                message.payload().toArray(),
-                limits.qosMax(),
-                retained,
-                null,
-                ack));
+    Paho.run(() ->
+        client.publish(
+            message.topic(), message.payload().toArray(), limits.qosMax(), retained, null, ack));
   }
 
   @Override

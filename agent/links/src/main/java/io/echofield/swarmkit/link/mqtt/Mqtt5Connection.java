@@ -229,11 +229,10 @@ final class Mqtt5Connection implements BrokerConnection {
 
   @Override
   public void disconnect() {
-    Paho.runAll(
-        () ->
-            client
-                .disconnect(0, null, null, MqttReturnCode.RETURN_CODE_SUCCESS, new MqttProperties())
-                .waitForCompletion(DISCONNECT_TIMEOUT_MILLIS));
+    Paho.runAll(() ->
+        client
+            .disconnect(0, null, null, MqttReturnCode.RETURN_CODE_SUCCESS, new MqttProperties())
+            .waitForCompletion(DISCONNECT_TIMEOUT_MILLIS));
     abandon();
   }
 

@@ -161,9 +161,8 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
     if (e instanceof NoAnswerException none) {
       List<MqttFault> faults = new ArrayList<>();
       none.failures()
-          .forEach(
-              (address, failure) ->
-                  faults.add(ofDial(failure, parties.withAddress(address.text()))));
+          .forEach((address, failure) ->
+              faults.add(ofDial(failure, parties.withAddress(address.text()))));
       return new MqttFault(
           faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
           faults.get(0).advice(),
@@ -228,13 +227,12 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
       int code, BrokerConnection.ConnectException e, Optional<Connack> connack, Parties parties) {
     return Refusals.of(code, connack, parties)
         .or(() -> ofTlsAlert(e, parties))
-        .orElseGet(
-            () ->
-                temporary(
-                    parties.broker()
-                        + " does not answer"
-                        + (code == NO_ANSWER ? "" : ": " + e.getMessage()),
-                    "the broker may be hung: check its log, or restart it"));
+        .orElseGet(() ->
+            temporary(
+                parties.broker()
+                    + " does not answer"
+                    + (code == NO_ANSWER ? "" : ": " + e.getMessage()),
+                "the broker may be hung: check its log, or restart it"));
   }
 
   /**
@@ -248,15 +246,14 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
     return Refusals.of(code, connack, parties)
         .or(() -> ofTlsAlert(e, parties))
         .or(() -> ofClose(code, parties))
-        .orElseGet(
-            () ->
-                temporary(
-                    parties.address()
-                        + " does not answer as an MQTT broker: "
-                        + (code == ProtocolChoice.CONNECTION_LOST
-                            ? "it closes the connection"
-                            : e.getMessage()),
-                    "check that the address is that of an MQTT broker" + schemeHint(parties)));
+        .orElseGet(() ->
+            temporary(
+                parties.address()
+                    + " does not answer as an MQTT broker: "
+                    + (code == ProtocolChoice.CONNECTION_LOST
+                        ? "it closes the connection"
+                        : e.getMessage()),
+                "check that the address is that of an MQTT broker" + schemeHint(parties)));
   }
 
   /**
@@ -280,14 +277,13 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
         : parties
             .client()
             .flatMap(client -> TlsFault.ofClose(parties.broker(), client.get()))
-            .map(
-                fault ->
-                    temporary(
-                        fault.reason(),
-                        (parties.hasCertificate() ? credentialsAdvice(parties) : fault.next())
-                            // The failure is temporary, because the broker may just require another
-                            // MQTT version.
-                            + schemeHint(parties)));
+            .map(fault ->
+                temporary(
+                    fault.reason(),
+                    (parties.hasCertificate() ? credentialsAdvice(parties) : fault.next())
+                        // The failure is temporary, because the broker may just require another
+                        // MQTT version.
+                        + schemeHint(parties)));
   }
 
   private static MqttFault persistent(TlsFault fault) {

@@ -150,10 +150,9 @@ public final class MqttLink extends RecordingLink {
     ConnectionLimits now = connectionLimits;
     return settings
         .radio()
-        .map(
-            radio ->
-                LinkLimits.radio(
-                    Math.min(radio.frameBytes(), now.frameBytesMax()), radio.bytesPerSecond()))
+        .map(radio ->
+            LinkLimits.radio(
+                Math.min(radio.frameBytes(), now.frameBytesMax()), radio.bytesPerSecond()))
         .orElseGet(() -> nonRadioLimits(now));
   }
 

@@ -86,10 +86,8 @@ final class PeerHealthQueue {
     return inFlight.isPresent() || documentByTopic.isEmpty()
         ? Optional.empty()
         : documentByTopic.keySet().stream()
-            .filter(
-                topic ->
-                    !retryByTopic.containsKey(topic)
-                        || nowMillis >= retryByTopic.get(topic).atMillis())
+            .filter(topic ->
+                !retryByTopic.containsKey(topic) || nowMillis >= retryByTopic.get(topic).atMillis())
             .findFirst();
   }
 

@@ -46,9 +46,8 @@ final class CachedBrokers {
             .flatMap(this::brokerIfValid)
             .sorted(Comparator.comparing(DiscoveredBroker::key))
             .collect(
-                Collectors.partitioningBy(
-                    one ->
-                        one.claim().filter(claim -> verifier.test(claim, one.port())).isPresent()));
+                Collectors.partitioningBy(one ->
+                    one.claim().filter(claim -> verifier.test(claim, one.port())).isPresent()));
     return Stream.concat(byVerified.get(true).stream(), byVerified.get(false).stream())
         .limit(BROKERS_MAX)
         .toList();

@@ -36,11 +36,10 @@ class SlowHttpIT extends HttpEnds {
 
       network.setDelay(0);
       await(TIMEOUT)
-          .until(
-              () -> {
-                van.link.offer(out(Channel.DELTA, 0, "more"));
-                return van.events.upCount() == 2;
-              });
+          .until(() -> {
+            van.link.offer(out(Channel.DELTA, 0, "more"));
+            return van.events.upCount() == 2;
+          });
       assertThat(van.link.limits().metered()).isFalse();
       assertThat(hub.events.vanished()).isEmpty();
     }

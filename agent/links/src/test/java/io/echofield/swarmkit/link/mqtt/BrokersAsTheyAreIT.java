@@ -63,11 +63,10 @@ class BrokersAsTheyAreIT {
     /** Sends beacons, as a node does, until the link is up. */
     End awaitUp() {
       await(SOON)
-          .until(
-              () -> {
-                boolean unused = link.offer(new Outgoing(Channel.BEACON, 0, utf8("beacon")));
-                return link.status().state() == State.UP;
-              });
+          .until(() -> {
+            boolean unused = link.offer(new Outgoing(Channel.BEACON, 0, utf8("beacon")));
+            return link.status().state() == State.UP;
+          });
       return this;
     }
 
@@ -117,11 +116,10 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", settings(door.port())).awaitUp();
       assertThat(a.link.limits().frameBytesMax()).isEqualTo(49_152);
       await(SOON)
-          .until(
-              () -> {
-                boolean unused = a.send(Math.min(40_000, a.link.limits().frameBytesMax()));
-                return a.link.limits().frameBytesMax() < 20_000;
-              });
+          .until(() -> {
+            boolean unused = a.send(Math.min(40_000, a.link.limits().frameBytesMax()));
+            return a.link.limits().frameBytesMax() < 20_000;
+          });
       End b = new End("node-b", settings(broker.port())).awaitUp();
       a.awaitUp();
       int now = a.link.limits().frameBytesMax();
@@ -149,9 +147,8 @@ class BrokersAsTheyAreIT {
       End b = new End("node-b", settings(broker.port())).awaitUp();
       IntStream.rangeClosed(1, 300).forEach(bytes -> assertThat(a.send(bytes)).isTrue());
       await(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(b.sizes()).isEqualTo(IntStream.rangeClosed(1, 300).boxed().toList()));
+          .untilAsserted(() ->
+              assertThat(b.sizes()).isEqualTo(IntStream.rangeClosed(1, 300).boxed().toList()));
       assertThat(a.events.states()).containsExactly("up");
     }
   }
@@ -204,11 +201,10 @@ class BrokersAsTheyAreIT {
       await(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(5));
       two.kill();
       await(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(a.link.status().reason())
-                      .contains("nothing listens on 127.0.0.1:" + one.port())
-                      .contains("nothing listens on 127.0.0.1:" + two.port()));
+          .untilAsserted(() ->
+              assertThat(a.link.status().reason())
+                  .contains("nothing listens on 127.0.0.1:" + one.port())
+                  .contains("nothing listens on 127.0.0.1:" + two.port()));
     }
   }
 

@@ -296,11 +296,10 @@ class ClientCertificateIT {
 
   private static void awaitUp(MqttLink link) {
     await(SOON)
-        .untilAsserted(
-            () ->
-                assertThat(link.status().state())
-                    .as(link.status().reason())
-                    .isEqualTo(LinkStatus.State.UP));
+        .untilAsserted(() ->
+            assertThat(link.status().state())
+                .as(link.status().reason())
+                .isEqualTo(LinkStatus.State.UP));
   }
 
   private static void awaitReason(MqttLink link, String part) {

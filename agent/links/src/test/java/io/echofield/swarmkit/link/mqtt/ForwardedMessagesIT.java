@@ -66,13 +66,12 @@ class ForwardedMessagesIT {
     List<BrokerMessage> left = new ArrayList<>(List.of(messages));
     List<BrokerMessage> refused = new ArrayList<>();
     await(Duration.ofSeconds(60))
-        .until(
-            () -> {
-              OrderedPublisher.Progress progress = publisher.publish(List.copyOf(left));
-              refused.addAll(progress.refused());
-              left.subList(0, progress.count()).clear();
-              return left.isEmpty();
-            });
+        .until(() -> {
+          OrderedPublisher.Progress progress = publisher.publish(List.copyOf(left));
+          refused.addAll(progress.refused());
+          left.subList(0, progress.count()).clear();
+          return left.isEmpty();
+        });
     return refused;
   }
 

@@ -120,14 +120,13 @@ class HostedBrokerIT {
     proxy.onPublish(perSecond(10, QUOTA_EXCEEDED));
     AtomicInteger next = new AtomicInteger(1);
     await(SOON)
-        .until(
-            () -> {
-              while (next.get() <= 40
-                  && a.link.offerPacket(new NodeId("b"), Bytes.copyOf(new byte[next.get()]))) {
-                next.incrementAndGet();
-              }
-              return b.sizes(Channel.FEED).size() >= 40;
-            });
+        .until(() -> {
+          while (next.get() <= 40
+              && a.link.offerPacket(new NodeId("b"), Bytes.copyOf(new byte[next.get()]))) {
+            next.incrementAndGet();
+          }
+          return b.sizes(Channel.FEED).size() >= 40;
+        });
     assertThat(b.sizes(Channel.FEED)).hasSize(40).doesNotHaveDuplicates();
     assertThat(a.events.states()).containsExactly("up");
   }
@@ -151,9 +150,8 @@ class HostedBrokerIT {
     End a = new End("a", proxy.port()).up();
     End b = new End("b", broker.port()).up();
     int frameBytes = a.link.limits().frameBytesMax();
-    proxy.onPublish(
-        topic ->
-            proxy.refusedTopics().size() < DeniedTopics.SUSPICIONS_MAX ? DISCONNECT + code : 0);
+    proxy.onPublish(topic ->
+        proxy.refusedTopics().size() < DeniedTopics.SUSPICIONS_MAX ? DISCONNECT + code : 0);
     assertThat(a.send(Channel.HEAD, 5_000)).isTrue();
     a.awaitReason("rate limit");
     await(SOON).until(() -> b.sizes(Channel.HEAD).contains(5_000));

@@ -175,12 +175,11 @@ class MeteredLinkIT {
       End van = new End("van", metered(broker.port()), IdleLimit.defaults());
       van.events.awaitEnrolment();
       await(SOON)
-          .until(
-              () -> {
-                site.send(Channel.SYNC, "request");
-                assertThat(site.link.offer(new Outgoing(Channel.SYNC, 0, answer))).isTrue();
-                return van.events.received().size() > 1;
-              });
+          .until(() -> {
+            site.send(Channel.SYNC, "request");
+            assertThat(site.link.offer(new Outgoing(Channel.SYNC, 0, answer))).isTrue();
+            return van.events.received().size() > 1;
+          });
       assertThat(van.events.received()).allMatch(one -> one.payload().equals(answer));
     }
   }

@@ -61,10 +61,9 @@ class MosquittoContainerIT {
 
   private static String image() {
     return Optional.ofNullable(System.getenv("ECHOFIELD_IT_IMAGE"))
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    "ECHOFIELD_IT_IMAGE is not set: run tools/check, which builds the image of a broker and starts a container engine"));
+        .orElseThrow(() ->
+            new AssertionError(
+                "ECHOFIELD_IT_IMAGE is not set: run tools/check, which builds the image of a broker and starts a container engine"));
   }
 
   private static MqttLink link(GenericContainer<?> broker) {

@@ -163,11 +163,10 @@ class MqttLinkIT {
     await(SOON).until(() -> !reader.texts(Channel.TAIL).isEmpty());
     reader.link.readTails(List.of(new TailFilter(Optional.of(NODE_A), OptionalInt.empty())));
     await(SOON)
-        .untilAsserted(
-            () ->
-                assertThat(reader.texts(Channel.TAIL))
-                    .startsWith("new")
-                    .containsExactlyInAnyOrder("new", "new", "old"));
+        .untilAsserted(() ->
+            assertThat(reader.texts(Channel.TAIL))
+                .startsWith("new")
+                .containsExactlyInAnyOrder("new", "new", "old"));
     assertThat(reader.events.received(Channel.TAIL)).allMatch(Incoming::retained);
   }
 
@@ -225,11 +224,10 @@ class MqttLinkIT {
 
       End again = new End(NODE_A, settings(broker.port())).awaitUp();
       await(SOON)
-          .untilAsserted(
-              () -> {
-                assertThat(again.texts(Channel.BEACON)).contains("beacon of a");
-                assertThat(again.texts(Channel.HEAD)).contains("head of a");
-              });
+          .untilAsserted(() -> {
+            assertThat(again.texts(Channel.BEACON)).contains("beacon of a");
+            assertThat(again.texts(Channel.HEAD)).contains("head of a");
+          });
     }
   }
 
@@ -242,10 +240,9 @@ class MqttLinkIT {
       await("a closed connection is noticed", IMMEDIATELY)
           .until(() -> a.events.states().size() + b.events.states().size() == 4);
       await(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(a.link.status().reason())
-                      .isEqualTo("nothing listens on 127.0.0.1:" + broker.port()));
+          .untilAsserted(() ->
+              assertThat(a.link.status().reason())
+                  .isEqualTo("nothing listens on 127.0.0.1:" + broker.port()));
       assertThat(a.link.status().state()).isEqualTo(State.DOWN);
       assertThat(a.link.status().next()).contains("start the broker");
       // The newest retained payload waits for the broker; others are refused.
@@ -412,16 +409,15 @@ class MqttLinkIT {
       }
       await(SOON).until(() -> b.texts(Channel.DELTA).size() == 10);
       await(SOON)
-          .untilAsserted(
-              () -> {
-                LinkStatus status = a.link.status();
-                assertThat(status.state()).isEqualTo(State.UP);
-                assertThat(status.refusedFrames()).isPositive();
-                assertThat(status.reason())
-                    .isEqualTo(
-                        "the broker does not let a client without a user name publish swarm/beacon/node-a");
-                assertThat(status.next()).contains("swarm=true");
-              });
+          .untilAsserted(() -> {
+            LinkStatus status = a.link.status();
+            assertThat(status.state()).isEqualTo(State.UP);
+            assertThat(status.refusedFrames()).isPositive();
+            assertThat(status.reason())
+                .isEqualTo(
+                    "the broker does not let a client without a user name publish swarm/beacon/node-a");
+            assertThat(status.next()).contains("swarm=true");
+          });
       assertThat(a.events.states()).containsExactly("up");
     }
   }
@@ -440,11 +436,10 @@ class MqttLinkIT {
       assertThat(answer(old, "alarms/b")).isEmpty();
       assertThat(output(listener)).isEqualTo("10 alarms/a\n10 alarms/b\n");
       assertThat(answer(now, "private/a"))
-          .hasValueSatisfying(
-              why ->
-                  assertThat(why)
-                      .contains("does not let a client without a user name publish private/a")
-                      .contains("allow these topics on the broker"));
+          .hasValueSatisfying(why ->
+              assertThat(why)
+                  .contains("does not let a client without a user name publish private/a")
+                  .contains("allow these topics on the broker"));
       broker.kill();
       await(SOON).until(() -> now.link.status().state() == State.DOWN);
       assertThat(answer(now, "alarms/a")).hasValueSatisfying(why -> assertThat(why).isNotEmpty());
@@ -473,15 +468,14 @@ class MqttLinkIT {
       End anonymous = new End(NODE_A, settings(broker.port()));
       End named = new End(NODE_B, settings(broker.port()).withUser("node-b", "wrong"::toCharArray));
       await(SOON)
-          .untilAsserted(
-              () -> {
-                assertThat(anonymous.link.status().reason())
-                    .isEqualTo(
-                        "the broker at 127.0.0.1:"
-                            + broker.port()
-                            + " does not let a client without a user name in");
-                assertThat(named.link.status().reason()).endsWith(" does not let node-b in");
-              });
+          .untilAsserted(() -> {
+            assertThat(anonymous.link.status().reason())
+                .isEqualTo(
+                    "the broker at 127.0.0.1:"
+                        + broker.port()
+                        + " does not let a client without a user name in");
+            assertThat(named.link.status().reason()).endsWith(" does not let node-b in");
+          });
       assertThat(anonymous.link.status().next()).contains("swarm=true");
       assertThat(named.link.status().next()).contains("password file");
       assertThat(anonymous.link.status().state()).isEqualTo(State.DOWN);
@@ -528,10 +522,8 @@ class MqttLinkIT {
       closer.start();
       End a = new End(NODE_A, settings(door.getLocalPort()));
       await(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(a.link.status().reason())
-                      .contains("does not answer as an MQTT broker"));
+          .untilAsserted(() ->
+              assertThat(a.link.status().reason()).contains("does not answer as an MQTT broker"));
       await(SOON).during(Duration.ofSeconds(3)).until(() -> a.events.states().isEmpty());
       a.link.stop(0);
     }
@@ -569,14 +561,13 @@ class MqttLinkIT {
     int port = FreePort.find();
     End a = new End(NODE_A, settings(port));
     await(SOON)
-        .untilAsserted(
-            () -> {
-              LinkStatus status = a.link.status();
-              assertThat(status.state()).isEqualTo(State.DOWN);
-              assertThat(status.reason()).isEqualTo("nothing listens on 127.0.0.1:" + port);
-              assertThat(status.next()).isNotEmpty();
-              assertThat(status.sinceWallMillis()).isPositive();
-            });
+        .untilAsserted(() -> {
+          LinkStatus status = a.link.status();
+          assertThat(status.state()).isEqualTo(State.DOWN);
+          assertThat(status.reason()).isEqualTo("nothing listens on 127.0.0.1:" + port);
+          assertThat(status.next()).isNotEmpty();
+          assertThat(status.sinceWallMillis()).isPositive();
+        });
   }
 
   private static String output(Process client) throws IOException, InterruptedException {

@@ -63,11 +63,10 @@ class PahoThreadsTest {
 
     await()
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              PahoThreads.hurryConnector(() -> !connector.isAlive());
-              assertThat(connector.isAlive()).isFalse();
-            });
+        .untilAsserted(() -> {
+          PahoThreads.hurryConnector(() -> !connector.isAlive());
+          assertThat(connector.isAlive()).isFalse();
+        });
   }
 
   @Test

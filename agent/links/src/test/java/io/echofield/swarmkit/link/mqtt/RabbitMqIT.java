@@ -68,13 +68,12 @@ class RabbitMqIT {
       MqttLink b = start("b", settings, heard);
       try {
         await(SOON)
-            .until(
-                () -> {
-                  beacon(a, "01");
-                  beacon(b, "0b");
-                  return b.status().state() == State.UP
-                      && heard.payloads(Channel.BEACON).contains(Bytes.ofHex("01"));
-                });
+            .until(() -> {
+              beacon(a, "01");
+              beacon(b, "0b");
+              return b.status().state() == State.UP
+                  && heard.payloads(Channel.BEACON).contains(Bytes.ofHex("01"));
+            });
         b.suspend();
         await(SOON).until(() -> b.status().state() != State.UP);
         beacon(a, "02");

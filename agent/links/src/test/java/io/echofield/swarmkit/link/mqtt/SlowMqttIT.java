@@ -62,11 +62,10 @@ class SlowMqttIT {
 
       network.setDelay(0);
       await(TIMEOUT)
-          .until(
-              () -> {
-                van.offer(frame(Channel.DELTA, 1_000));
-                return events.upCount() == 2;
-              });
+          .until(() -> {
+            van.offer(frame(Channel.DELTA, 1_000));
+            return events.upCount() == 2;
+          });
       assertThat(van.limits().metered()).isFalse();
     }
   }

@@ -46,18 +46,17 @@ class BeaconProbeTest {
 
   private boolean hearsFrom(byte[]... packets) {
     told =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try (Socket client = server.accept()) {
-                for (byte[] packet : packets) {
-                  client.getOutputStream().write(packet);
-                }
-                client.shutdownOutput();
-                return client.getInputStream().readAllBytes();
-              } catch (IOException e) {
-                return new byte[0];
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try (Socket client = server.accept()) {
+            for (byte[] packet : packets) {
+              client.getOutputStream().write(packet);
+            }
+            client.shutdownOutput();
+            return client.getInputStream().readAllBytes();
+          } catch (IOException e) {
+            return new byte[0];
+          }
+        });
     return BeaconProbe.receivesMatching(
         "127.0.0.1",
         server.getLocalPort(),
@@ -122,14 +121,13 @@ class BeaconProbeTest {
     Bytes other = Bytes.copyOf(new byte[32]);
     for (Bytes pin : List.of(certificate.pin(), other)) {
       CompletableFuture<Void> served =
-          CompletableFuture.runAsync(
-              () -> {
-                try (Socket client = server.accept()) {
-                  client.getInputStream().readAllBytes();
-                } catch (IOException e) {
-                  // The client refused the key.
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (Socket client = server.accept()) {
+              client.getInputStream().readAllBytes();
+            } catch (IOException e) {
+              // The client refused the key.
+            }
+          });
       assertThat(BeaconProbe.hasKey("127.0.0.1", server.getLocalPort(), pin))
           .isEqualTo(!pin.equals(other));
       served.join();

@@ -127,13 +127,12 @@ public final class Proxies {
     return (isLocal(host) && !(proxyLocalhost && configuredProxy.isEmpty()))
         || (configuredProxy.isPresent() && isInLocalSubnet(host))
         || directHosts
-            .orElseGet(
-                () ->
-                    DirectHosts.of(
-                        NO_PROXY_VARIABLES.stream()
-                            .flatMap(name -> variable(name).stream())
-                            .findFirst()
-                            .orElse("")))
+            .orElseGet(() ->
+                DirectHosts.of(
+                    NO_PROXY_VARIABLES.stream()
+                        .flatMap(name -> variable(name).stream())
+                        .findFirst()
+                        .orElse("")))
             .contains(host, port);
   }
 

@@ -29,12 +29,9 @@ public record FileSystemStatus(long inodes, long freeInodes, String id) {
       List<String> command = List.of(stat.get(), "-f", "-c", "%c %d %i", "--", folder.toString());
       return Optional.of(OUTPUT.matcher(Program.run(command, deadlineNanos).output()))
           .filter(Matcher::matches)
-          .map(
-              found ->
-                  new FileSystemStatus(
-                      Long.parseLong(found.group(1)),
-                      Long.parseLong(found.group(2)),
-                      found.group(3)));
+          .map(found ->
+              new FileSystemStatus(
+                  Long.parseLong(found.group(1)), Long.parseLong(found.group(2)), found.group(3)));
     } catch (IOException e) {
       return Optional.empty();
     }

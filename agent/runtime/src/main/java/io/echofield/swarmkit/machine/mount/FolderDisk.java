@@ -104,11 +104,10 @@ public final class FolderDisk {
     return fstabMountPoint(real, mounts)
         .filter(expected -> !point.startsWith(expected))
         .map(expected -> new MissingDisk(expected, true))
-        .or(
-            () ->
-                lastMountPoint
-                    .filter(expected -> !point.startsWith(expected))
-                    .map(expected -> new MissingDisk(expected, false)));
+        .or(() ->
+            lastMountPoint
+                .filter(expected -> !point.startsWith(expected))
+                .map(expected -> new MissingDisk(expected, false)));
   }
 
   /** Returns whether {@code /etc/fstab} names a disk for the folder, mounted or not. */

@@ -100,9 +100,8 @@ public final class MountTable {
         String type = words[dash + 1];
         String source = words[dash + 2];
         parsePath(words[4])
-            .ifPresent(
-                point ->
-                    found.add(new Mount(point, readOnly, words[2], words[0], root, type, source)));
+            .ifPresent(point ->
+                found.add(new Mount(point, readOnly, words[2], words[0], root, type, source)));
       }
     }
     return new MountTable(found);
@@ -223,10 +222,9 @@ public final class MountTable {
     String plain =
         OCTAL
             .matcher(text)
-            .replaceAll(
-                code ->
-                    Matcher.quoteReplacement(
-                        String.valueOf((char) Integer.parseInt(code.group(1), 8))));
+            .replaceAll(code ->
+                Matcher.quoteReplacement(
+                    String.valueOf((char) Integer.parseInt(code.group(1), 8))));
     try {
       return Optional.of(Path.of(plain));
     } catch (InvalidPathException e) {

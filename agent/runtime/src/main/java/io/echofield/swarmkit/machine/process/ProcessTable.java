@@ -124,10 +124,9 @@ public final class ProcessTable {
    */
   public static List<Stat> stillAlive(List<Stat> old) {
     return old.stream()
-        .map(
-            before ->
-                stat(before.pid())
-                    .filter(now -> !now.isDead() && now.startTicks() == before.startTicks()))
+        .map(before ->
+            stat(before.pid())
+                .filter(now -> !now.isDead() && now.startTicks() == before.startTicks()))
         .flatMap(Optional::stream)
         .toList();
   }

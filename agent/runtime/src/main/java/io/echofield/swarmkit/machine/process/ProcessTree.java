@@ -74,11 +74,10 @@ final class ProcessTree {
 
   private List<String> names() {
     return liveProcesses().stream()
-        .map(
-            process ->
-                ProcessTable.stat(process.pid())
-                    .map(ProcessTable.Stat::name)
-                    .orElse("process " + process.pid()))
+        .map(process ->
+            ProcessTable.stat(process.pid())
+                .map(ProcessTable.Stat::name)
+                .orElse("process " + process.pid()))
         .toList();
   }
 
@@ -181,12 +180,11 @@ final class ProcessTree {
   private boolean contains(long pid) {
     return ProcessTable.stat(pid)
         .filter(stat -> !stat.isDead() && stat.startTicks() >= startTicks)
-        .filter(
-            stat ->
-                pid == leader.pid()
-                    || stat.group() == leader.pid()
-                    || stat.session() == leader.pid()
-                    || isMarked(pid))
+        .filter(stat ->
+            pid == leader.pid()
+                || stat.group() == leader.pid()
+                || stat.session() == leader.pid()
+                || isMarked(pid))
         .isPresent();
   }
 

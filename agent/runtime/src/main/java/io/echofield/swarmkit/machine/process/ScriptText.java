@@ -111,10 +111,9 @@ public final class ScriptText {
 
   private static String setpriv() throws IOException {
     return ProgramFile.find("/usr/bin/setpriv", "/bin/setpriv")
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "a shared script never runs as root; run the node as another user, or install"
-                        + " setpriv (package util-linux)"));
+        .orElseThrow(() ->
+            new IOException(
+                "a shared script never runs as root; run the node as another user, or install"
+                    + " setpriv (package util-linux)"));
   }
 }

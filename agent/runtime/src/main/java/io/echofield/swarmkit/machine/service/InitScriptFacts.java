@@ -161,14 +161,13 @@ record InitScriptFacts(
       result =
           VARIABLE_REFERENCE
               .matcher(result)
-              .replaceAll(
-                  found -> {
-                    String name = found.group(1) == null ? found.group(2) : found.group(1);
-                    String value = variables.get(name);
-                    String fallback = found.group(3) == null ? found.group() : found.group(3);
-                    boolean fits = value != null && budget.addAndGet(-value.length()) >= 0;
-                    return Matcher.quoteReplacement(fits ? value : fallback);
-                  });
+              .replaceAll(found -> {
+                String name = found.group(1) == null ? found.group(2) : found.group(1);
+                String value = variables.get(name);
+                String fallback = found.group(3) == null ? found.group() : found.group(3);
+                boolean fits = value != null && budget.addAndGet(-value.length()) >= 0;
+                return Matcher.quoteReplacement(fits ? value : fallback);
+              });
     }
     return result;
   }

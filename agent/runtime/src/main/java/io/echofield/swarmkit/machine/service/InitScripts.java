@@ -468,14 +468,13 @@ final class InitScripts implements ServiceManager {
   private static boolean isScriptRunning(Path script, Service service) {
     return ProcessTable.pids().stream()
         .filter(pid -> !service.pids().contains(pid))
-        .anyMatch(
-            pid -> {
-              List<String> words = ProcessTable.arguments(pid);
-              return words.size() < 5
-                  && words.contains(script.toString())
-                  && !words.contains("status")
-                  && !(words.contains("start") && isLongRunning(pid));
-            });
+        .anyMatch(pid -> {
+          List<String> words = ProcessTable.arguments(pid);
+          return words.size() < 5
+              && words.contains(script.toString())
+              && !words.contains("status")
+              && !(words.contains("start") && isLongRunning(pid));
+        });
   }
 
   /**

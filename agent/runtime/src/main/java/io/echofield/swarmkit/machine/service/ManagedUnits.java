@@ -49,10 +49,9 @@ public final class ManagedUnits {
   public static Optional<String> dangerReason(String name, String refusal) {
     String id = name.matches(".*\\.(service|target)") ? name : name + ".service";
     return DANGEROUS_UNITS.stream()
-        .filter(
-            one ->
-                refusal.endsWith(one.reason())
-                    || (one.property().equals("Id") && id.matches(one.values())))
+        .filter(one ->
+            refusal.endsWith(one.reason())
+                || (one.property().equals("Id") && id.matches(one.values())))
         .map(Exclusion::reason)
         .findFirst();
   }

@@ -64,12 +64,11 @@ final class PidFileParser {
   List<String> find() {
     String own = IGNORED_COMMAND.matcher(text).replaceAll("");
     List<String> files = new ArrayList<>();
-    variables.forEach(
-        (name, value) -> {
-          if (VARIABLE.matcher(name).matches()) {
-            files.add(value);
-          }
-        });
+    variables.forEach((name, value) -> {
+      if (VARIABLE.matcher(name).matches()) {
+        files.add(value);
+      }
+    });
     findAll(OPTION, own).forEach(files::add);
     findAll(COMMENT, textWithComments).forEach(files::add);
     findAll(PID_WRITE, own).map(this::toAbsolute).forEach(files::add);

@@ -117,10 +117,9 @@ public final class ServiceLog {
             .map(root::resolve)
             .filter(Files::isExecutable)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "this machine has no journal; accept a log file instead: logs=/var/log/FILE"));
+            .orElseThrow(() ->
+                new IOException(
+                    "this machine has no journal; accept a log file instead: logs=/var/log/FILE"));
     return List.of(
         program.toString(), "--unit=" + name, range, "--output=short-iso", "--all", "--no-pager");
   }

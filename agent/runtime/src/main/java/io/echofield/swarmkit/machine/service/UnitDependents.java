@@ -117,11 +117,10 @@ final class UnitDependents {
   boolean mayStop() {
     String groups = KernelFiles.readAll(Path.of("/proc/self/cgroup"));
     return unitById.values().stream()
-        .noneMatch(
-            unit ->
-                unit.value("Transient").equals("yes")
-                    || unit.value("CanStart").equals("no")
-                    || groups.contains(":" + unit.value("ControlGroup") + "\n"));
+        .noneMatch(unit ->
+            unit.value("Transient").equals("yes")
+                || unit.value("CanStart").equals("no")
+                || groups.contains(":" + unit.value("ControlGroup") + "\n"));
   }
 
   /** Asks systemd to start the dependent units, without waiting. */

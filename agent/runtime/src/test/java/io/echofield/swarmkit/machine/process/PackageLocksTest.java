@@ -36,10 +36,9 @@ class PackageLocksTest {
     Path script = Files.writeString(folder.resolve("install"), text);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     FutureTask<Program.Result> run =
-        new FutureTask<>(
-            () ->
-                Program.runVerboseScript(
-                    List.of(script.toString()), System.nanoTime() + TimeUnit.HOURS.toNanos(1)));
+        new FutureTask<>(() ->
+            Program.runVerboseScript(
+                List.of(script.toString()), System.nanoTime() + TimeUnit.HOURS.toNanos(1)));
     Thread thread = Daemons.start("install", run);
     await("it installs").until(() -> Files.exists(folder.resolve("began")));
     thread.interrupt();

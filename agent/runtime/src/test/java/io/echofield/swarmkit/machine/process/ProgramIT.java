@@ -74,14 +74,12 @@ class ProgramIT {
     String script = "trap 'echo bye; exit 4' TERM; sleep 50 & echo $! >" + pidFile(1) + "; wait";
     List<String> command = List.of(program("program", script).toString());
     Program.Result ended =
-        late(
-            deadline -> {
-              FutureTask<Program.Result> call =
-                  new FutureTask<>(() -> Program.run(command, deadline));
-              new Thread(call).start();
-              Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
-              return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
-            });
+        late(deadline -> {
+          FutureTask<Program.Result> call = new FutureTask<>(() -> Program.run(command, deadline));
+          new Thread(call).start();
+          Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
+          return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
+        });
     assertThat(ended).isEqualTo(new Program.Result(4, "bye\n", true, false, List.of(), ""));
   }
 
@@ -213,14 +211,13 @@ class ProgramIT {
   void anInterruptLeavesNothing() throws Exception {
     Path program = program("long", "echo $$ >" + pidFile(1) + "; sleep 60");
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                Program.run(List.of(program.toString()), Waits.ampleDeadlineNanos());
-              } catch (IOException | InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            Program.run(List.of(program.toString()), Waits.ampleDeadlineNanos());
+          } catch (IOException | InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.start();
     await().until(() -> Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0);
     thread.interrupt();

@@ -52,7 +52,8 @@ class ServiceLogTest {
           --lines=2) echo '1970-01-01T01:01:00+0100 a'; echo '1970-01-01T01:02:00+0100 b' ;;
           --since=@61) echo '1970-01-01T01:02:00+0100 b' ;;
           *) exit 1 ;;
-        esac""");
+        esac\
+        """);
 
     assertThat(lines(60, 2).lines()).hasSize(2);
     assertThat(lines(61, 2)).isEqualTo("1970-01-01T01:02:00+0100 b\n");

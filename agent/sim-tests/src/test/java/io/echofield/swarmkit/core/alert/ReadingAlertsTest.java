@@ -36,10 +36,9 @@ class ReadingAlertsTest extends WatchedSwarm {
     assertThat(subjects())
         .containsExactly("BEGUN camera_up", "BEGUN pump_up", "BACK camera_up", "BACK pump_up");
     assertThat(alerts.subList(2, 4))
-        .allSatisfy(
-            each ->
-                assertThat(each.untilMillis() - each.sinceMillis())
-                    .isBetween(39 * MINUTE, 41 * MINUTE));
+        .allSatisfy(each ->
+            assertThat(each.untilMillis() - each.sinceMillis())
+                .isBetween(39 * MINUTE, 41 * MINUTE));
   }
 
   @Test

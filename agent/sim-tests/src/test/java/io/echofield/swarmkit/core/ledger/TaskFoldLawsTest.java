@@ -61,13 +61,12 @@ class TaskFoldLawsTest {
   void doneIsDisplacedOnlyByReopening(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     Growth growth = new Growth(histories);
-    growth.everyStep(
-        (before, after) -> {
-          if (before.status() == TaskStatus.DONE && after.gen() == before.gen()) {
-            assertThat(after.status()).isEqualTo(TaskStatus.DONE);
-          }
-          assertThat(after.gen()).isGreaterThanOrEqualTo(before.gen());
-        });
+    growth.everyStep((before, after) -> {
+      if (before.status() == TaskStatus.DONE && after.gen() == before.gen()) {
+        assertThat(after.status()).isEqualTo(TaskStatus.DONE);
+      }
+      assertThat(after.gen()).isGreaterThanOrEqualTo(before.gen());
+    });
   }
 
   @Seeded(count = SEEDS)
@@ -75,13 +74,12 @@ class TaskFoldLawsTest {
   void aCancelOfAGenerationNeverResets(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     Growth growth = new Growth(histories);
-    growth.everyStep(
-        (before, after) -> {
-          if (before.status() == TaskStatus.CANCELLED && after.gen() == before.gen()) {
-            assertThat(after.status()).isIn(TaskStatus.CANCELLED, TaskStatus.DONE);
-          }
-          assertThat(after.spec().version()).isGreaterThanOrEqualTo(before.spec().version());
-        });
+    growth.everyStep((before, after) -> {
+      if (before.status() == TaskStatus.CANCELLED && after.gen() == before.gen()) {
+        assertThat(after.status()).isIn(TaskStatus.CANCELLED, TaskStatus.DONE);
+      }
+      assertThat(after.spec().version()).isGreaterThanOrEqualTo(before.spec().version());
+    });
   }
 
   @Seeded(count = SEEDS)

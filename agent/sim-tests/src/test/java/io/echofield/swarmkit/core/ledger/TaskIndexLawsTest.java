@@ -68,11 +68,10 @@ class TaskIndexLawsTest {
         .ledger
         .index()
         .statuses()
-        .forEach(
-            (status, count) ->
-                assertThat(tasks.stream().filter(task -> task.status() == status))
-                    .as(status.word())
-                    .hasSize(count.intValue()));
+        .forEach((status, count) ->
+            assertThat(tasks.stream().filter(task -> task.status() == status))
+                .as(status.word())
+                .hasSize(count.intValue()));
     List<TaskFilter> filters = new ArrayList<>(List.of(TaskFilter.ALL));
     for (TaskView task : tasks) {
       ActionName action = task.body().action();

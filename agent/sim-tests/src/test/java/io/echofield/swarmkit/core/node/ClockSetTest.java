@@ -58,12 +58,11 @@ class ClockSetTest {
     three.node(2).restart();
     three.run(5 * 60_000);
     assertThat(three.nodes())
-        .extracting(
-            node ->
-                node.core().report().orElseThrow().readings().stream()
-                    .filter(reading -> reading.name().equals("clock_off_min"))
-                    .map(Reading::name)
-                    .toList())
+        .extracting(node ->
+            node.core().report().orElseThrow().readings().stream()
+                .filter(reading -> reading.name().equals("clock_off_min"))
+                .map(Reading::name)
+                .toList())
         .containsExactly(List.of(), List.of(), List.of("clock_off_min"));
   }
 }

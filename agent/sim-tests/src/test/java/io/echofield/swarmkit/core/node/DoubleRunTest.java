@@ -97,14 +97,12 @@ class DoubleRunTest {
     }
     assertThat(swarm.converged()).isTrue();
     assertThat(tasks)
-        .allSatisfy(
-            task -> {
-              TaskView view = view(swarm.node(0), task);
-              assertThat(view.isSettled()).as(view.toString()).isTrue();
-              long unfailed = swarm.nodes().stream().filter(node -> runs(node, task) > 0).count();
-              assertThat(view.starters().size())
-                  .isGreaterThanOrEqualTo((int) Math.min(1, unfailed));
-            });
+        .allSatisfy(task -> {
+          TaskView view = view(swarm.node(0), task);
+          assertThat(view.isSettled()).as(view.toString()).isTrue();
+          long unfailed = swarm.nodes().stream().filter(node -> runs(node, task) > 0).count();
+          assertThat(view.starters().size()).isGreaterThanOrEqualTo((int) Math.min(1, unfailed));
+        });
   }
 
   @ParameterizedTest(name = "seed {0}")

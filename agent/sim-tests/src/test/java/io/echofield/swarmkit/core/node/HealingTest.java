@@ -143,12 +143,11 @@ class HealingTest {
   void aLateCheckCountsForItsOwnRulesAlone() {
     List<Rule> rules =
         Stream.of("web", "share")
-            .map(
-                name ->
-                    new Rule(
-                        name,
-                        List.of(Term.down(name, Hold.cycles(2))),
-                        List.of(new ActionName("restart"))))
+            .map(name ->
+                new Rule(
+                    name,
+                    List.of(Term.down(name, Hold.cycles(2))),
+                    List.of(new ActionName("restart"))))
             .toList();
     Healer healer =
         new Healer(
@@ -492,26 +491,22 @@ class HealingTest {
     swarm.run(9 * MINUTE);
     assertThat(nodes).allSatisfy(node -> assertThat(node.executedJobs).isEmpty());
     assertThat(nodes)
-        .allSatisfy(
-            node ->
-                assertThat(node.core().report().orElseThrow().readings())
-                    .extracting(Reading::name)
-                    .doesNotContain(Turn.READING));
+        .allSatisfy(node ->
+            assertThat(node.core().report().orElseThrow().readings())
+                .extracting(Reading::name)
+                .doesNotContain(Turn.READING));
     swarm.run(50 * MINUTE);
     assertThat(nodes)
-        .allSatisfy(
-            node ->
-                assertThat(node.executedJobs)
-                    .isNotEmpty()
-                    .allMatch(job -> job.action().text().equals("restart")));
+        .allSatisfy(node ->
+            assertThat(node.executedJobs)
+                .isNotEmpty()
+                .allMatch(job -> job.action().text().equals("restart")));
     lan.startBroker();
     webs.forEach(web -> web.up = true);
     swarm.run(Sizes.shortened(20, 180) * MINUTE);
     assertThat(nodes)
-        .allSatisfy(
-            node ->
-                assertThat(node.executedJobs)
-                    .allMatch(job -> job.action().text().equals("restart")));
+        .allSatisfy(node ->
+            assertThat(node.executedJobs).allMatch(job -> job.action().text().equals("restart")));
   }
 
   @Test
@@ -540,12 +535,11 @@ class HealingTest {
           public Findings runChecks() {
             return Findings.of(
                 up.entrySet().stream()
-                    .map(
-                        one ->
-                            new Reading(
-                                one.getKey() + "_up",
-                                one.getValue() ? 1_000 : 0,
-                                one.getValue() ? HealthState.OK : HealthState.CRITICAL))
+                    .map(one ->
+                        new Reading(
+                            one.getKey() + "_up",
+                            one.getValue() ? 1_000 : 0,
+                            one.getValue() ? HealthState.OK : HealthState.CRITICAL))
                     .toList());
           }
 
@@ -557,10 +551,8 @@ class HealingTest {
         };
     node.rules =
         up.keySet().stream()
-            .map(
-                name ->
-                    new Rule(
-                        name, List.of(Term.down(name, Hold.USUAL)), List.of(new ActionName(name))))
+            .map(name ->
+                new Rule(name, List.of(Term.down(name, Hold.USUAL)), List.of(new ActionName(name))))
             .toList();
     node.start();
     for (int i = 0; i < 20; i++) {

@@ -46,11 +46,10 @@ class SignedFramesTest {
     node.sendShutdownNotice();
     assertThat(frames).hasSizeGreaterThan(50);
     assertThat(frames)
-        .allMatch(
-            frame ->
-                signed(frame)
-                    == (frame.message() instanceof Message.Beacon beacon
-                        && beacon.health().isPresent()));
+        .allMatch(frame ->
+            signed(frame)
+                == (frame.message() instanceof Message.Beacon beacon
+                    && beacon.health().isPresent()));
   }
 
   @Test

@@ -210,12 +210,11 @@ public final class VirtualCell {
   /** Returns a node's retained frames by channel, using the last slot of each channel. */
   public SortedMap<Channel, Bytes> retainedOf(VirtualNode node) {
     SortedMap<Channel, Bytes> kept = new TreeMap<>();
-    retained.forEach(
-        (topic, frame) -> {
-          if (topic.writer().equals(node.id())) {
-            kept.put(topic.channel(), frame.frame());
-          }
-        });
+    retained.forEach((topic, frame) -> {
+      if (topic.writer().equals(node.id())) {
+        kept.put(topic.channel(), frame.frame());
+      }
+    });
     return kept;
   }
 
@@ -263,33 +262,30 @@ public final class VirtualCell {
 
   void connect(VirtualNode node) {
     connected.add(node);
-    retained.forEach(
-        (topic, kept) -> {
-          if (node.links().passesTailFilters(this, topic.channel(), topic.writer(), topic.slot())) {
-            swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame());
-          }
-        });
+    retained.forEach((topic, kept) -> {
+      if (node.links().passesTailFilters(this, topic.channel(), topic.writer(), topic.slot())) {
+        swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame());
+      }
+    });
     health.subscribe(node);
   }
 
   /** Delivers the retained frames of one channel to a node that has subscribed to it just now. */
   void deliverRetained(VirtualNode node, Channel channel) {
-    retained.forEach(
-        (topic, kept) -> {
-          if (topic.channel() == channel) {
-            swarm.deliver(node, this, channel, topic.writer(), true, kept.frame());
-          }
-        });
+    retained.forEach((topic, kept) -> {
+      if (topic.channel() == channel) {
+        swarm.deliver(node, this, channel, topic.writer(), true, kept.frame());
+      }
+    });
   }
 
   /** Delivers the retained tail segments to which a node has subscribed just now. */
   void deliverTails(VirtualNode node, TailFilter filter) {
-    retained.forEach(
-        (topic, kept) -> {
-          if (topic.channel() == Channel.TAIL && filter.matches(topic.writer(), topic.slot())) {
-            swarm.deliver(node, this, Channel.TAIL, topic.writer(), true, kept.frame());
-          }
-        });
+    retained.forEach((topic, kept) -> {
+      if (topic.channel() == Channel.TAIL && filter.matches(topic.writer(), topic.slot())) {
+        swarm.deliver(node, this, Channel.TAIL, topic.writer(), true, kept.frame());
+      }
+    });
   }
 
   void disconnect(VirtualNode node) {

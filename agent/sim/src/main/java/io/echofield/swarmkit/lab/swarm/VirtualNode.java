@@ -528,10 +528,8 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     for (SwarmWatcher watcher : swarm.watchers()) {
       watcher.onDelivery(this, cell, channel, retained, frame);
     }
-    process.apply(
-        now ->
-            new Event.FrameReceived(
-                now, cell.name(), channel, Optional.of(writer), retained, frame));
+    process.apply(now ->
+        new Event.FrameReceived(now, cell.name(), channel, Optional.of(writer), retained, frame));
   }
 
   public Optional<TaskView> task(TaskId task) {

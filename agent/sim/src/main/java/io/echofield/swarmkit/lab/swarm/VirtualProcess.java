@@ -316,10 +316,9 @@ final class VirtualProcess {
       schedule(
           1,
           () ->
-              apply(
-                  now ->
-                      new Event.CheckFinished(
-                          now, found, found, List.of(), false, now.monoMillis(), true)));
+              apply(now ->
+                  new Event.CheckFinished(
+                      now, found, found, List.of(), false, now.monoMillis(), true)));
     }
   }
 

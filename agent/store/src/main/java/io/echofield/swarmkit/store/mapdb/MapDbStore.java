@@ -362,10 +362,8 @@ public final class MapDbStore implements NodeStore {
             : Optional.empty();
     if (settings.reserveBytes() > 0 && !shares.equals(reserveState.flatMap(ReadOnly::shares))) {
       reserveState =
-          shares.map(
-              left ->
-                  new ReadOnly(
-                      ReadOnly.Cause.FULL, StoreFailures.noSpaceText(folder.root()), shares));
+          shares.map(left ->
+              new ReadOnly(ReadOnly.Cause.FULL, StoreFailures.noSpaceText(folder.root()), shares));
       shares.ifPresent(
           left -> LOG.warn("store=store_full action=use-reserve shares_left=\"{}\"", left));
     }

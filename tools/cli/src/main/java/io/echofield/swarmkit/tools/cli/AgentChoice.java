@@ -65,11 +65,10 @@ public final class AgentChoice {
     try {
       SettingsResult.Loaded loaded = selectedSettings(globals);
       return unknownNodeFailure(globals, loaded)
-          .orElseGet(
-              () ->
-                  notFound(
-                      "no agent is running",
-                      "start it: " + StartAdvice.command(globals, loaded.settings())));
+          .orElseGet(() ->
+              notFound(
+                  "no agent is running",
+                  "start it: " + StartAdvice.command(globals, loaded.settings())));
     } catch (Failure e) {
       // Monitoring tools treat this exit code as "node down", so use it whatever prevents the
       // start.
@@ -322,11 +321,10 @@ public final class AgentChoice {
     Optional<RunningAgent> inConfiguredFolder = findInConfiguredFolder(globals, known);
     // If the configuration file sets a data folder, any -n value resolves to it, so check the name.
     Optional<RunningAgent> other =
-        inConfiguredFolder.filter(
-            agent ->
-                folder.isEmpty()
-                    && defaultSettings().filter(own -> !hasDefaultFolder(own)).isPresent()
-                    && selectsOtherNode(globals, agent.node()));
+        inConfiguredFolder.filter(agent ->
+            folder.isEmpty()
+                && defaultSettings().filter(own -> !hasDefaultFolder(own)).isPresent()
+                && selectsOtherNode(globals, agent.node()));
     if (other.isPresent()) {
       throw noSuchNode(globals, List.of(other.get().node().text()));
     }
@@ -484,13 +482,12 @@ public final class AgentChoice {
   public static Optional<Failure> serviceAccessFailure() {
     return runningAgents()
         .closedService()
-        .map(
-            service ->
-                new Failure(
-                    Exit.UNAVAILABLE,
-                    "the agent runs as %s and allows only root and the group %s"
-                        .formatted(service.user(), service.group()),
-                    "run: sudo usermod -aG %s $USER, and log in again".formatted(service.group())));
+        .map(service ->
+            new Failure(
+                Exit.UNAVAILABLE,
+                "the agent runs as %s and allows only root and the group %s"
+                    .formatted(service.user(), service.group()),
+                "run: sudo usermod -aG %s $USER, and log in again".formatted(service.group())));
   }
 
   private static void requireDisk(Path folder) {

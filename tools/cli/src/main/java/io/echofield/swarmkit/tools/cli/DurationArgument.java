@@ -18,13 +18,12 @@ public final class DurationArgument {
     public Duration convert(String text) {
       return Duration.ofMillis(
           TimeSpan.millis(text)
-              .orElseThrow(
-                  () ->
-                      new TypeConversionException(
-                          "\""
-                              + text
-                              + "\" is not a duration; "
-                              + TimeSpan.advice(text).orElse(FORMAT_HINT))));
+              .orElseThrow(() ->
+                  new TypeConversionException(
+                      "\""
+                          + text
+                          + "\" is not a duration; "
+                          + TimeSpan.advice(text).orElse(FORMAT_HINT))));
     }
   }
 

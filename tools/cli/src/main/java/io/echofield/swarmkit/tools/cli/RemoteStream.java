@@ -83,11 +83,10 @@ public final class RemoteStream extends OutputStream {
   private void forward(byte[] bytes) {
     byte[] safe =
         codeFilter
-            .map(
-                filter ->
-                    filter
-                        .next(new String(bytes, StandardCharsets.UTF_8))
-                        .getBytes(StandardCharsets.UTF_8))
+            .map(filter ->
+                filter
+                    .next(new String(bytes, StandardCharsets.UTF_8))
+                    .getBytes(StandardCharsets.UTF_8))
             .orElse(bytes);
     target.writeBytes(prefix.isEmpty() ? safe : prefixCompleteLines(safe));
     target.flush();

@@ -61,11 +61,9 @@ public final class ServiceNode {
   /** Returns the first configuration error that prevents the service from starting. */
   static Optional<String> configError() {
     return read(AgentFlags.none())
-        .flatMap(
-            result ->
-                result.fold(
-                    loaded -> Optional.empty(),
-                    faulty -> Optional.of(faulty.faults().get(0).line())));
+        .flatMap(result ->
+            result.fold(
+                loaded -> Optional.empty(), faulty -> Optional.of(faulty.faults().get(0).line())));
   }
 
   /**

@@ -51,15 +51,12 @@ public final class StartAdvice {
   /** Returns the answer with each generic start command replaced by {@code start}. */
   public static Map<String, Object> substitute(Map<?, ?> document, String start) {
     Map<String, Object> completed = new LinkedHashMap<>();
-    document.forEach(
-        (name, value) ->
-            completed.put(
-                String.valueOf(name),
-                FIELDS.contains(name)
-                        && value instanceof String text
-                        && text.endsWith(GENERIC_COMMAND)
-                    ? text.substring(0, text.length() - GENERIC_COMMAND.length()) + start
-                    : substituteNested(value, start)));
+    document.forEach((name, value) ->
+        completed.put(
+            String.valueOf(name),
+            FIELDS.contains(name) && value instanceof String text && text.endsWith(GENERIC_COMMAND)
+                ? text.substring(0, text.length() - GENERIC_COMMAND.length()) + start
+                : substituteNested(value, start)));
     return completed;
   }
 

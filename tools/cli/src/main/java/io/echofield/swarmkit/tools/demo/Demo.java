@@ -49,15 +49,14 @@ public final class Demo implements AutoCloseable {
     webServer = Optional.of(server);
     Map<String, String> links = new TreeMap<>();
     StoryPage page = new StoryPage(links, true);
-    story.onChange(
-        () -> {
-          for (DemoNode node : swarm.nodes()) {
-            if (!links.containsKey(node.name())) {
-              node.dashboardLink().ifPresent(link -> links.put(node.name(), link));
-            }
-          }
-          server.show(page.html(story.report(), swarm.last().name()));
-        });
+    story.onChange(() -> {
+      for (DemoNode node : swarm.nodes()) {
+        if (!links.containsKey(node.name())) {
+          node.dashboardLink().ifPresent(link -> links.put(node.name(), link));
+        }
+      }
+      server.show(page.html(story.report(), swarm.last().name()));
+    });
     return server.address();
   }
 

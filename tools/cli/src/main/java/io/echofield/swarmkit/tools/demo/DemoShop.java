@@ -54,9 +54,9 @@ final class DemoShop implements AutoCloseable {
         "shop",
         Texts.format(
             """
-        echo $$ >'%s'
-        while kill -0 %d 2>/dev/null; do rm -f '%s'/*; sleep 0.2; done
-        """,
+            echo $$ >'%s'
+            while kill -0 %d 2>/dev/null; do rm -f '%s'/*; sleep 0.2; done
+            """,
             pidFile, ProcessHandle.current().pid(), orderFolder));
     writeScript(
         "start-shop", "'%s' </dev/null >/dev/null 2>&1 &\n".formatted(folder.resolve("shop")));
@@ -84,12 +84,12 @@ final class DemoShop implements AutoCloseable {
   /** Returns the setting {@code remediation}, with a rule that restarts the service. */
   String remediation() {
     return """
-        remediation:
-          mode: auto
-          rules:
-            - when: shop down for 2 cycles
-              do: {command: "'%s'", daemon: true, disruptive: false}
-        """
+    remediation:
+      mode: auto
+      rules:
+        - when: shop down for 2 cycles
+          do: {command: "'%s'", daemon: true, disruptive: false}
+    """
         .formatted(folder.resolve("start-shop"));
   }
 

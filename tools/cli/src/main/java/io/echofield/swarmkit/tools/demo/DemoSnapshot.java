@@ -108,8 +108,7 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
     List<LinkRow> links = status.links();
     return links.stream()
         .filter(LinkRow::isUp)
-        .anyMatch(
-            link ->
-                links.size() == 1 || !link.name().equals("local") || !link.listeners().isEmpty());
+        .anyMatch(link ->
+            links.size() == 1 || !link.name().equals("local") || !link.listeners().isEmpty());
   }
 }

@@ -60,10 +60,10 @@ final class DemoStation implements AutoCloseable {
   /** Returns the node's setting {@code collect}. */
   String sources() {
     return """
-        collect:
-          - {name: %s, topics: [%s]}
-          - {name: %s, folder: "%s", settle: 1s}
-        """
+    collect:
+      - {name: %s, topics: [%s]}
+      - {name: %s, folder: "%s", settle: 1s}
+    """
         .formatted(SENSOR_SOURCE, TOPIC, CAMERA_SOURCE, cameraFolder);
   }
 

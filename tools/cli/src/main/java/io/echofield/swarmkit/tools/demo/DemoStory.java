@@ -200,13 +200,11 @@ final class DemoStory {
     narrate(report.describeData(swarm.first().name()) + " " + remark);
     report
         .chart()
-        .ifPresent(
-            chart ->
-                screen.narrate(
-                    columns ->
-                        chart.lines(columns - CHART_INDENT.length()).stream()
-                            .map(line -> (CHART_INDENT + line).stripTrailing())
-                            .toList()));
+        .ifPresent(chart ->
+            screen.narrate(columns ->
+                chart.lines(columns - CHART_INDENT.length()).stream()
+                    .map(line -> (CHART_INDENT + line).stripTrailing())
+                    .toList()));
   }
 
   private void partition() throws InterruptedException {
@@ -328,11 +326,10 @@ final class DemoStory {
 
   private static boolean allConnected(List<DemoSnapshot> snapshots) {
     return snapshots.stream()
-        .allMatch(
-            snapshot ->
-                snapshots.stream()
-                    .map(DemoSnapshot::node)
-                    .allMatch(other -> other.equals(snapshot.node()) || snapshot.reaches(other)));
+        .allMatch(snapshot ->
+            snapshots.stream()
+                .map(DemoSnapshot::node)
+                .allMatch(other -> other.equals(snapshot.node()) || snapshot.reaches(other)));
   }
 
   private static boolean linkUp(List<DemoSnapshot> snapshots, String name) {

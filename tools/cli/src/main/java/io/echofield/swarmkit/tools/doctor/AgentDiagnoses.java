@@ -81,13 +81,12 @@ public final class AgentDiagnoses {
     return problems.stream()
         .filter(problem -> problem.code().startsWith(BROKER + "-"))
         .findFirst()
-        .map(
-            problem -> {
-              String command = problem.command().orElse("");
-              String next = problem.next().orElse("").replace(": " + command, "");
-              return Diagnosis.fix(BROKER, problem.what(), next, command)
-                  .withIndependent(problem.code().startsWith(BROKER + "-port-"));
-            })
+        .map(problem -> {
+          String command = problem.command().orElse("");
+          String next = problem.next().orElse("").replace(": " + command, "");
+          return Diagnosis.fix(BROKER, problem.what(), next, command)
+              .withIndependent(problem.code().startsWith(BROKER + "-port-"));
+        })
         .orElseGet(() -> Diagnosis.fix(BROKER, state, otherwise, "echofield status"));
   }
 
@@ -108,17 +107,16 @@ public final class AgentDiagnoses {
     return readings.stream()
         .filter(reading -> reading.name().equals("clock_off_min"))
         .findFirst()
-        .map(
-            off ->
-                off.isOk()
-                    ? Diagnosis.ok(CLOCK, "agrees with the peers")
-                    : Diagnosis.fix(
-                        CLOCK,
-                        "is "
-                            + ReadingText.clockOffset(off.value().longValue() * 60_000)
-                            + ", compared with the peers",
-                        "set it",
-                        "sudo timedatectl set-ntp true"))
+        .map(off ->
+            off.isOk()
+                ? Diagnosis.ok(CLOCK, "agrees with the peers")
+                : Diagnosis.fix(
+                    CLOCK,
+                    "is "
+                        + ReadingText.clockOffset(off.value().longValue() * 60_000)
+                        + ", compared with the peers",
+                    "set it",
+                    "sudo timedatectl set-ntp true"))
         .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));
   }
 
@@ -216,13 +214,12 @@ public final class AgentDiagnoses {
         .filter(problem -> List.of("shut-down", "late").contains(problem.code()))
         .filter(problem -> !problem.byItself())
         .findFirst()
-        .map(
-            problem ->
-                Diagnosis.fix(
-                    "overdue",
-                    problem.what(),
-                    problem.next().orElse(""),
-                    problem.command().orElse("")));
+        .map(problem ->
+            Diagnosis.fix(
+                "overdue",
+                problem.what(),
+                problem.next().orElse(""),
+                problem.command().orElse("")));
   }
 
   private static List<String> unreachableNames(List<NodeRow> peers) {

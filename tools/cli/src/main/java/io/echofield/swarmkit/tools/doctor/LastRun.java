@@ -109,10 +109,8 @@ public final class LastRun implements AutoCloseable {
         exit -> LOG.warn("last-run=failed reason=\"{}\" next=\"echofield doctor\"", exit.text()));
     limit
         .diagnosis()
-        .ifPresent(
-            small ->
-                LOG.warn(
-                    "memory=too-small reason=\"{}\" next=\"{}\"", small.found(), small.next()));
+        .ifPresent(small ->
+            LOG.warn("memory=too-small reason=\"{}\" next=\"{}\"", small.found(), small.next()));
     previousExit = last.or(() -> recordedExit(text, nowMillis));
     ProcessMark self = ProcessMark.ofThisProcess();
     try {
@@ -158,12 +156,9 @@ public final class LastRun implements AutoCloseable {
     String text = KernelFiles.readText(file).orElse("");
     return detectMemoryExit(text, nowMillis)
         .map(exit -> diagnosis(exit, Diagnosis.Verdict.FIX, ""))
-        .or(
-            () ->
-                recordedExit(text, nowMillis)
-                    .map(
-                        exit ->
-                            diagnosis(exit, Diagnosis.Verdict.NOTE, formatAge(exit, nowMillis))));
+        .or(() ->
+            recordedExit(text, nowMillis)
+                .map(exit -> diagnosis(exit, Diagnosis.Verdict.NOTE, formatAge(exit, nowMillis))));
   }
 
   /**
@@ -226,10 +221,9 @@ public final class LastRun implements AutoCloseable {
   /** Returns an earlier out-of-memory exit that a later agent preserved in the file. */
   private static Optional<MemoryExit> recordedExit(String text, long nowMillis) {
     return field(text, "exit", 0)
-        .map(
-            cause ->
-                new MemoryExit(
-                    cause.equals("kernel"), number(text, "exit", 1), number(text, "exit", 2)))
+        .map(cause ->
+            new MemoryExit(
+                cause.equals("kernel"), number(text, "exit", 1), number(text, "exit", 2)))
         .filter(exit -> nowMillis - exit.wallMillis() < REPORT_PERIOD_MILLIS);
   }
 

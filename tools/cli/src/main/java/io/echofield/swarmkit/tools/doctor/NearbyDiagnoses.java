@@ -21,13 +21,10 @@ final class NearbyDiagnoses {
     linkList
         .as(NearbyFields.class)
         .nearby()
-        .ifPresent(
-            search -> {
-              diagnoses.add(checkNearby(search, links));
-              search
-                  .unreachable()
-                  .forEach(neighbour -> diagnoses.add(describeUnreachable(neighbour)));
-            });
+        .ifPresent(search -> {
+          diagnoses.add(checkNearby(search, links));
+          search.unreachable().forEach(neighbour -> diagnoses.add(describeUnreachable(neighbour)));
+        });
     linkList
         .as(DiscoveryFields.class)
         .unusedBrokers()

@@ -40,12 +40,11 @@ public final class ProgramDiagnoses {
     }
     settings.tools().page().ifPresent(address -> addressByName.put("page", address));
     List<Diagnosis> diagnoses = new ArrayList<>();
-    addressByName.forEach(
-        (name, address) -> {
-          if (address.port() != 0) {
-            diagnoses.add(checkPort("port of " + name, address));
-          }
-        });
+    addressByName.forEach((name, address) -> {
+      if (address.port() != 0) {
+        diagnoses.add(checkPort("port of " + name, address));
+      }
+    });
     return diagnoses;
   }
 

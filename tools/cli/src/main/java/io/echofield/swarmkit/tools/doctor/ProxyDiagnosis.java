@@ -34,16 +34,14 @@ public final class ProxyDiagnosis {
     return Proxies.variableNames("https").stream()
         .filter(name -> !environment.getOrDefault(name, "").isBlank())
         .findFirst()
-        .flatMap(
-            name ->
-                ProxyServer.parse(environment.get(name), name)
-                    .fold(Optional::of, reason -> Optional.<ProxyServer>empty()))
-        .map(
-            proxy ->
-                Diagnosis.note(
-                    "proxy",
-                    "this shell uses " + proxy + ", and the agent uses none",
-                    "if a link needs it, add to the agent's configuration: proxy: " + proxy,
-                    ""));
+        .flatMap(name ->
+            ProxyServer.parse(environment.get(name), name)
+                .fold(Optional::of, reason -> Optional.<ProxyServer>empty()))
+        .map(proxy ->
+            Diagnosis.note(
+                "proxy",
+                "this shell uses " + proxy + ", and the agent uses none",
+                "if a link needs it, add to the agent's configuration: proxy: " + proxy,
+                ""));
   }
 }

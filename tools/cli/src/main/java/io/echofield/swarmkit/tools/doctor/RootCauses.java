@@ -52,8 +52,7 @@ public final class RootCauses {
 
   private static boolean needsFix(List<Diagnosis> diagnoses, String what) {
     return diagnoses.stream()
-        .anyMatch(
-            diagnosis ->
-                diagnosis.what().equals(what) && diagnosis.verdict() == Diagnosis.Verdict.FIX);
+        .anyMatch(diagnosis ->
+            diagnosis.what().equals(what) && diagnosis.verdict() == Diagnosis.Verdict.FIX);
   }
 }

@@ -34,9 +34,8 @@ public final class SoleDiagnoses {
   /** Returns a note for each role that only this machine performs, according to {@code status}. */
   public static List<Diagnosis> of(AnswerFields status, AgentCalls agent) {
     return status.as(NodeStatus.Standing.class).onlyHere().orElse(List.of()).stream()
-        .filter(
-            duty ->
-                NOTE_BY_DUTY.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
+        .filter(duty ->
+            NOTE_BY_DUTY.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
         .map(NOTE_BY_DUTY::get)
         .toList();
   }

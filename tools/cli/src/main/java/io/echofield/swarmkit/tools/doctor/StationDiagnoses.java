@@ -40,9 +40,8 @@ public final class StationDiagnoses {
             && rows.stream().noneMatch(row -> !row.flag("self") && row.has("heard_ms"));
     return hasNeverHeardAnother
         || settings.docs("settings").stream()
-            .anyMatch(
-                one ->
-                    one.text("setting").equals("presence") && !one.text("value").equals("always"));
+            .anyMatch(one ->
+                one.text("setting").equals("presence") && !one.text("value").equals("always"));
   }
 
   /** Returns nothing for a machine that is always online. */
@@ -56,13 +55,12 @@ public final class StationDiagnoses {
       return List.of(Diagnosis.ok("consent", "operators can manage it without a login"));
     }
     return missing.stream()
-        .map(
-            grant ->
-                Diagnosis.note(
-                    "consent",
-                    "without a login, nobody can " + grant.ability(),
-                    "if you will need that, accept it before the machine leaves",
-                    "sudo echofield config accept " + grant.word()))
+        .map(grant ->
+            Diagnosis.note(
+                "consent",
+                "without a login, nobody can " + grant.ability(),
+                "if you will need that, accept it before the machine leaves",
+                "sudo echofield config accept " + grant.word()))
         .toList();
   }
 }

@@ -44,13 +44,11 @@ final class FishCompletion {
         script,
         program
             .all()
-            .flatMap(
-                command ->
-                    command.options().stream()
-                        .filter(ArgumentText::takesValue)
-                        .flatMap(option -> option.names().stream())
-                        .map(
-                            name -> (command.path().isEmpty() ? "*" : command.path()) + " " + name))
+            .flatMap(command ->
+                command.options().stream()
+                    .filter(ArgumentText::takesValue)
+                    .flatMap(option -> option.names().stream())
+                    .map(name -> (command.path().isEmpty() ? "*" : command.path()) + " " + name))
             .toList());
     script.append(SKIP_VALUE);
     appendCase(

@@ -111,12 +111,11 @@ public final class AlertFormatter {
     Optional<Instant> until = time(answer, "until");
     String time =
         until
-            .map(
-                end ->
-                    ReturnTimeFormat.formatFull(end, ZoneId.systemDefault())
-                        + " (in "
-                        + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
-                        + ")")
+            .map(end ->
+                ReturnTimeFormat.formatFull(end, ZoneId.systemDefault())
+                    + " (in "
+                    + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
+                    + ")")
             .orElse(answer.text("until"));
     String silence = answer.has("nodes") ? "silence" : "its silence";
     String back =
@@ -157,11 +156,10 @@ public final class AlertFormatter {
           .add("  " + problem.join(" ", "what", "why"));
     }
     Lines lines = new Lines();
-    textsByTitle.forEach(
-        (heading, texts) -> {
-          lines.add(heading);
-          texts.forEach(lines::add);
-        });
+    textsByTitle.forEach((heading, texts) -> {
+      lines.add(heading);
+      texts.forEach(lines::add);
+    });
     return lines
         .addLabelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
         .addIf(answer.has("undo"), answer.fill("To undo this: {undo}"))
@@ -193,12 +191,11 @@ public final class AlertFormatter {
         .awayUntil()
         .map(TimeText::parse)
         .map(until -> "away until " + ReturnTimeFormat.text(until, now, zone))
-        .or(
-            () ->
-                absence
-                    .lateSince()
-                    .map(TimeText::parse)
-                    .map(since -> "was expected back " + ReturnTimeFormat.text(since, now, zone)))
+        .or(() ->
+            absence
+                .lateSince()
+                .map(TimeText::parse)
+                .map(since -> "was expected back " + ReturnTimeFormat.text(since, now, zone)))
         .orElse(absence.comesAndGoes().orElse(false) ? "comes and goes" : "");
   }
 

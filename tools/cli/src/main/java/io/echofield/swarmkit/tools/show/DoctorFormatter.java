@@ -13,9 +13,8 @@ public final class DoctorFormatter {
   public static List<String> lines(AnswerFields answer, Colours colours, Instant now) {
     List<AnswerFields> diagnoses = answer.docs("exams");
     Table table = new Table(colours, "WHAT", "", "FOUND");
-    diagnoses.forEach(
-        diagnosis ->
-            table.row(diagnosis.text("what"), diagnosis.text("verdict"), diagnosis.text("found")));
+    diagnoses.forEach(diagnosis ->
+        table.row(diagnosis.text("what"), diagnosis.text("verdict"), diagnosis.text("found")));
     Lines lines = new Lines().addAll(table.lines().subList(1, table.lines().size()));
     for (AnswerFields diagnosis : diagnoses) {
       if (!diagnosis.join("", "next", "command").isEmpty()) {

@@ -14,11 +14,10 @@ final class NeighbourLines {
   static List<String> of(AnswerFields linkList) {
     return linkList.as(NearbyFields.class).nearby().stream()
         .flatMap(search -> search.unreachable().stream())
-        .map(
-            one ->
-                Texts.format(
-                    "%s was discovered at %s, but cannot be reached: open TCP port %d there",
-                    one.node(), one.host(), one.port()))
+        .map(one ->
+            Texts.format(
+                "%s was discovered at %s, but cannot be reached: open TCP port %d there",
+                one.node(), one.host(), one.port()))
         .toList();
   }
 }

@@ -144,14 +144,12 @@ public final class SharedFormatter {
     Map<List<String>, SortedSet<String>> lacking = new LinkedHashMap<>();
     answer.docs("settings").stream()
         .flatMap(settings -> settings.docs("nodes").stream())
-        .forEach(
-            node ->
-                lacking
-                    .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
-                    .add(node.text("node")));
-    lacking.forEach(
-        (words, nodes) ->
-            lines.addAll(consentAdvice(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
+        .forEach(node ->
+            lacking
+                .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
+                .add(node.text("node")));
+    lacking.forEach((words, nodes) ->
+        lines.addAll(consentAdvice(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
     for (AnswerFields later : answer.docs("later_members")) {
       lines
           .add("")

@@ -103,13 +103,12 @@ public final class SwarmFormatter {
     String address = broker.address().replaceFirst("(.*:.*)", "[$1]");
     return broker
         .port()
-        .map(
-            port ->
-                address.startsWith("127.")
-                    ? "This machine has no network address now. When it has one, others can use port "
-                        + port
-                        + "."
-                    : "Other machines reach it on " + address + ":" + port + ", encrypted.");
+        .map(port ->
+            address.startsWith("127.")
+                ? "This machine has no network address now. When it has one, others can use port "
+                    + port
+                    + "."
+                : "Other machines reach it on " + address + ":" + port + ", encrypted.");
   }
 
   /** Describes when the invitation expires and how many machines can use it. */
@@ -332,12 +331,11 @@ public final class SwarmFormatter {
     List<String> renamed =
         answer.members().stream()
             .filter(member -> member.formerName().isPresent())
-            .map(
-                member ->
-                    member.node()
-                        + " has the key of the former member "
-                        + member.formerName().orElse("")
-                        + ".")
+            .map(member ->
+                member.node()
+                    + " has the key of the former member "
+                    + member.formerName().orElse("")
+                    + ".")
             .map(Table::printable)
             .toList();
     return new Lines()
@@ -387,14 +385,13 @@ public final class SwarmFormatter {
     List<String> waiting =
         sources.stream()
             .filter(row -> row.node().equals(station) && row.waiting().orElse(0L) > 0)
-            .map(
-                row ->
-                    "  "
-                        + row.source()
-                        + ": "
-                        + Plural.of(
-                            row.waiting().orElseThrow(),
-                            row.waitingFiles().isPresent() ? "file" : "message"))
+            .map(row ->
+                "  "
+                    + row.source()
+                    + ": "
+                    + Plural.of(
+                        row.waiting().orElseThrow(),
+                        row.waitingFiles().isPresent() ? "file" : "message"))
             .toList();
     return waiting.isEmpty()
         ? List.of()

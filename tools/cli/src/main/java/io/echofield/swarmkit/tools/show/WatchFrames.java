@@ -202,17 +202,15 @@ public final class WatchFrames {
             .dropToFit("TEXT", "AGE", "ID", "NODE");
     tasks.stream()
         .limit(Math.max(1, linesLeft - 1))
-        .forEach(
-            task ->
-                table.row(
-                    Lists.shortId(task.id()),
-                    task.action(),
-                    TaskFormatter.parameter(task, TEXT_COLUMNS),
-                    TaskFormatter.status(task),
-                    TaskFormatter.displayNode(task),
-                    TaskFormatter.age(task, now),
-                    TimeText.reformatTimestamps(
-                        task.why().isEmpty() ? task.reason() : task.why())));
+        .forEach(task ->
+            table.row(
+                Lists.shortId(task.id()),
+                task.action(),
+                TaskFormatter.parameter(task, TEXT_COLUMNS),
+                TaskFormatter.status(task),
+                TaskFormatter.displayNode(task),
+                TaskFormatter.age(task, now),
+                TimeText.reformatTimestamps(task.why().isEmpty() ? task.reason() : task.why())));
     return table.lines(colours, columns);
   }
 

@@ -101,17 +101,14 @@ public final class WhyFormatter {
     String route = why.via().map(", through "::concat).orElse(onLink);
     if (!why.self()) {
       why.ageS()
-          .ifPresent(
-              age ->
-                  lines.add(
-                      "Its last report came " + TimeText.seconds(age) + " ago" + route + "."));
+          .ifPresent(age ->
+              lines.add("Its last report came " + TimeText.seconds(age) + " ago" + route + "."));
     }
     why.accepts()
-        .ifPresent(
-            words ->
-                lines.add(
-                    "It accepts from operators: "
-                        + (words.isEmpty() ? "nothing" : String.join(" ", words))));
+        .ifPresent(words ->
+            lines.add(
+                "It accepts from operators: "
+                    + (words.isEmpty() ? "nothing" : String.join(" ", words))));
     lines.addAll(SharedFormatter.consentAdvice(name, why.needs().orElse(List.of())));
     // Report whether the node's last link still works for other nodes.
     List<String> others = why.heardThere().orElse(List.of());

@@ -25,7 +25,8 @@ class AlertCommandsTest {
       """
       {"to":"mail at m.example.org","waiting":2,"refuses":true,
        "fault":"mail at m.example.org refuses user or password: 535",
-       "next":"correct notices.to"}""";
+       "next":"correct notices.to"}\
+      """;
 
   private final ScriptedAgent agent = new ScriptedAgent();
 

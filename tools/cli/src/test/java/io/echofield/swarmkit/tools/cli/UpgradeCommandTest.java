@@ -60,12 +60,11 @@ class UpgradeCommandTest {
                 .with(
                     "nodes",
                     builds.keySet().stream()
-                        .map(
-                            name ->
-                                new Row()
-                                    .with("node", name)
-                                    .with("version", builds.get(name))
-                                    .with("self", name.equals(leader)))
+                        .map(name ->
+                            new Row()
+                                .with("node", name)
+                                .with("version", builds.get(name))
+                                .with("self", name.equals(leader)))
                         .toList())
                 .ok();
           }

@@ -17,10 +17,9 @@ class StoryPageTest {
             Map.of("state", "ok", "links", List.of(Map.of("name", "hub", "state", link))));
     List<TaskRow> known =
         List.of(tasks).stream()
-            .map(
-                id ->
-                    new AnswerFields(Map.of("id", id, "created", id, "action", "notify"))
-                        .as(TaskRow.class))
+            .map(id ->
+                new AnswerFields(Map.of("id", id, "created", id, "action", "notify"))
+                    .as(TaskRow.class))
             .toList();
     return new DemoSnapshot(node, status.as(NodeStatus.class), "5b9f7d02", known);
   }

@@ -188,12 +188,11 @@ final class BulkLine implements Benchmark {
       String theirs = baseline.equals(Build.EARLIER) ? way : ways.get(0);
       goals.keySet().stream()
           .sorted(Comparator.comparing(Metric::name))
-          .map(
-              metric ->
-                  BenchTarget.relative(
-                      goals.get(metric),
-                      new Series(way, Trial.OURS, metric),
-                      new Series(theirs, baseline, metric)))
+          .map(metric ->
+              BenchTarget.relative(
+                  goals.get(metric),
+                  new Series(way, Trial.OURS, metric),
+                  new Series(theirs, baseline, metric)))
           .forEach(targets::add);
     }
     return targets;

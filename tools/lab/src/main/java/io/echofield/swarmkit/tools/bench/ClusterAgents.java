@@ -235,10 +235,8 @@ final class ClusterAgents implements AutoCloseable {
   /** Returns the bytes of the frames that all agents have received so far. */
   long receivedBytes() {
     return agents.stream()
-        .flatMap(
-            agent ->
-                new AnswerFields(agent.call("link.list", Map.of()).document())
-                    .docs("links").stream())
+        .flatMap(agent ->
+            new AnswerFields(agent.call("link.list", Map.of()).document()).docs("links").stream())
         .mapToLong(link -> link.number("received_bytes"))
         .sum();
   }

@@ -56,13 +56,12 @@ final class DetectKill implements Benchmark {
     for (String workload : List.of(KILLED, SILENCED)) {
       fleets
           .bySide()
-          .forEach(
-              (side, fleet) ->
-                  trials.add(
-                      new Trial(
-                          workload,
-                          side,
-                          unused -> measureDetection(fleet, names, workload.equals(SILENCED)))));
+          .forEach((side, fleet) ->
+              trials.add(
+                  new Trial(
+                      workload,
+                      side,
+                      unused -> measureDetection(fleet, names, workload.equals(SILENCED)))));
     }
     Series silenced = new Series(SILENCED, Trial.OURS, DETECTION_TIME);
     List<BenchTarget> targets = new ArrayList<>();

@@ -71,21 +71,20 @@ final class EncryptionCost implements Benchmark {
       trials.add(new Trial(workload, Trial.OURS, unused -> measureFrame(entries, true)));
       trials.add(new Trial(workload, PLAIN, unused -> measureFrame(entries, false)));
     }
-    LINKS.forEach(
-        (workload, limits) -> {
-          AtomicLong seed = new AtomicLong();
-          AtomicLong plainSeed = new AtomicLong();
-          trials.add(
-              new Trial(
-                  workload,
-                  Trial.OURS,
-                  unused -> measureTasks(startSwarm(seed.incrementAndGet(), limits, true))));
-          trials.add(
-              new Trial(
-                  workload,
-                  PLAIN,
-                  unused -> measureTasks(startSwarm(plainSeed.incrementAndGet(), limits, false))));
-        });
+    LINKS.forEach((workload, limits) -> {
+      AtomicLong seed = new AtomicLong();
+      AtomicLong plainSeed = new AtomicLong();
+      trials.add(
+          new Trial(
+              workload,
+              Trial.OURS,
+              unused -> measureTasks(startSwarm(seed.incrementAndGet(), limits, true))));
+      trials.add(
+          new Trial(
+              workload,
+              PLAIN,
+              unused -> measureTasks(startSwarm(plainSeed.incrementAndGet(), limits, false))));
+    });
     return new Plan(1, trials, List.of(), Map.of());
   }
 

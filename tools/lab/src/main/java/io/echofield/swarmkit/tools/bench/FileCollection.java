@@ -99,11 +99,10 @@ final class FileCollection implements Benchmark {
     }
     List<BenchTarget> targets = new ArrayList<>();
     for (CollectRun.Workload workload : workloads(values)) {
-      programs.forEach(
-          (side, program) ->
-              trials.add(
-                  new Trial(
-                      workload.name(), side, home -> CollectRun.measure(workload, program, home))));
+      programs.forEach((side, program) ->
+          trials.add(
+              new Trial(
+                  workload.name(), side, home -> CollectRun.measure(workload, program, home))));
       targets.add(bytesTarget(workload));
     }
     return new Plan(0, trials, targets, versions, missing, List.of());

@@ -103,12 +103,11 @@ final class ForgettingLedger implements Benchmark {
     }
     List<BenchTarget> targets =
         Stream.of(START, HEAP, DISK, JOIN, RECEIVED)
-            .map(
-                metric ->
-                    BenchTarget.relative(
-                        FACTOR_MAX,
-                        new Series(workload(totalTasks), Trial.OURS, metric),
-                        new Series(workload(totalTasks / DIVISORS.get(0)), Trial.OURS, metric)))
+            .map(metric ->
+                BenchTarget.relative(
+                    FACTOR_MAX,
+                    new Series(workload(totalTasks), Trial.OURS, metric),
+                    new Series(workload(totalTasks / DIVISORS.get(0)), Trial.OURS, metric)))
             .toList();
     return new Plan(0, trials, targets, Map.of("broker", FieldBroker.availableKind()));
   }

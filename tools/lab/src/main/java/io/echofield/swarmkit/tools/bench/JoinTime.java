@@ -64,19 +64,18 @@ final class JoinTime implements Benchmark {
     List<Trial> trials = new ArrayList<>();
     fleets
         .bySide()
-        .forEach(
-            (side, fleet) -> {
-              List<String> turns = new ArrayList<>(newcomers);
-              trials.add(
-                  new Trial(
-                      WORKLOAD,
-                      side,
-                      unused -> {
-                        String next = turns.remove(0);
-                        turns.add(next);
-                        return join(fleet, next, names);
-                      }));
-            });
+        .forEach((side, fleet) -> {
+          List<String> turns = new ArrayList<>(newcomers);
+          trials.add(
+              new Trial(
+                  WORKLOAD,
+                  side,
+                  unused -> {
+                    String next = turns.remove(0);
+                    turns.add(next);
+                    return join(fleet, next, names);
+                  }));
+        });
     Series ours = new Series(WORKLOAD, Trial.OURS, DISCOVERY_TIME);
     return fleets.plan(trials, List.of(BenchTarget.absolute(GOAL_SECONDS, ours)));
   }

@@ -79,9 +79,8 @@ final class MergeRate implements Benchmark {
             unused -> measureEchoField(plain, MergeRun.TRUSTING_VERIFIER, unsigned)));
     baselines
         .available()
-        .forEach(
-            (side, baseline) ->
-                trials.add(new Trial(MERGE, side, unused -> measureBaseline(baseline))));
+        .forEach((side, baseline) ->
+            trials.add(new Trial(MERGE, side, unused -> measureBaseline(baseline))));
     trials.add(
         new Trial(
             WITH_SIGNATURES,

@@ -108,10 +108,9 @@ final class PartitionSync implements Benchmark {
               unused -> run(seed.incrementAndGet(), tasks, size.changes())));
       baselines
           .available()
-          .forEach(
-              (side, baseline) ->
-                  trials.add(
-                      new Trial(size.workload(), side, unused -> measureBaseline(baseline, size))));
+          .forEach((side, baseline) ->
+              trials.add(
+                  new Trial(size.workload(), side, unused -> measureBaseline(baseline, size))));
     }
     return new Plan(
         0, trials, targets, baselines.versions(), baselines.missing(), baselines.helpers());

@@ -74,14 +74,13 @@ final class StateSize implements Benchmark {
     trials.add(bundleTrial(STATE, load, TaskLoad.keys(load.writers())));
     baselines
         .available()
-        .forEach(
-            (side, baseline) ->
-                trials.add(
-                    new Trial(
-                        STATE,
-                        side,
-                        unused ->
-                            List.of(new Measurement(SIZE, baseline.run().doubleValue("bytes"))))));
+        .forEach((side, baseline) ->
+            trials.add(
+                new Trial(
+                    STATE,
+                    side,
+                    unused ->
+                        List.of(new Measurement(SIZE, baseline.run().doubleValue("bytes"))))));
     trials.add(bundleTrial(UNSIGNED, load, TaskLoad.fakeSigners(load.writers())));
     List<BenchTarget> targets = new ArrayList<>();
     if (baselines.has(Baselines.AUTOMERGE)) {

@@ -75,11 +75,10 @@ final class TaskListCost implements Benchmark {
     FieldNode node = ManyTasks.create(folder, values.getInt(ManyTasks.SIZE)).start();
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>();
-    LISTS.forEach(
-        (list, filter) -> {
-          trials.add(new Trial(list, Trial.OURS, unused -> list(node, filter)));
-          targets.add(BenchTarget.absolute(100, new Series(list, Trial.OURS, NODE)));
-        });
+    LISTS.forEach((list, filter) -> {
+      trials.add(new Trial(list, Trial.OURS, unused -> list(node, filter)));
+      targets.add(BenchTarget.absolute(100, new Series(list, Trial.OURS, NODE)));
+    });
     return new Plan(1, trials, targets, Map.of(), Map.of(), List.of(node));
   }
 
@@ -104,11 +103,10 @@ final class TaskListCost implements Benchmark {
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
       Future<?> read =
-          reader.submit(
-              () -> {
-                readAll(node, first);
-                return null;
-              });
+          reader.submit(() -> {
+            readAll(node, first);
+            return null;
+          });
       long longest = 0;
       do {
         long start = System.nanoTime();

@@ -71,10 +71,9 @@ record Inspection(long batches, long openMicros, List<String> notices) {
     return StoreComparison.compareRestored(restored, model.restored())
         .or(() -> StoreComparison.compareRestored(store.restored(), model.restored()))
         .or(() -> StoreComparison.compareAll(store.reader(), model))
-        .or(
-            () ->
-                StoreComparison.compareRandomQueries(
-                    store.reader(), model, load.source(), new SplittableRandom(batches)));
+        .or(() ->
+            StoreComparison.compareRandomQueries(
+                store.reader(), model, load.source(), new SplittableRandom(batches)));
   }
 
   /** Checks that the notices report nothing worse than an incomplete batch. */

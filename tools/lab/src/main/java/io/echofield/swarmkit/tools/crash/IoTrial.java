@@ -122,12 +122,11 @@ final class IoTrial {
     StoreModel model = load.model(startedBatches);
     Optional<String> difference =
         StoreComparison.compareRestored(store.restored(), model.restored())
-            .or(
-                () ->
-                    StoreComparison.compareEntries(
-                        "arrivals",
-                        store.reader().arrivals(0, Integer.MAX_VALUE),
-                        model.ledger().all()));
+            .or(() ->
+                StoreComparison.compareEntries(
+                    "arrivals",
+                    store.reader().arrivals(0, Integer.MAX_VALUE),
+                    model.ledger().all()));
     if (difference.isPresent()) {
       throw new InvariantViolation(
           "after a batch was refused for lack of space: " + difference.get(), storeFolder);

@@ -75,13 +75,12 @@ final class LostNames {
   }
 
   private static void apply(SortedMap<String, Target> change, SortedMap<String, Target> names) {
-    change.forEach(
-        (name, target) -> {
-          if (target == null) {
-            names.remove(name);
-          } else {
-            names.put(name, target);
-          }
-        });
+    change.forEach((name, target) -> {
+      if (target == null) {
+        names.remove(name);
+      } else {
+        names.put(name, target);
+      }
+    });
   }
 }

@@ -88,11 +88,10 @@ final class Trials {
       List<Future<?>> running = new ArrayList<>();
       for (PlannedTrial planned : plan(perTrial)) {
         running.add(
-            executor.submit(
-                () -> {
-                  run(planned, trial);
-                  return null;
-                }));
+            executor.submit(() -> {
+              run(planned, trial);
+              return null;
+            }));
       }
       for (Future<?> one : running) {
         one.get();

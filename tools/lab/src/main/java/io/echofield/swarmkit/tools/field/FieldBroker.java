@@ -72,11 +72,11 @@ public final class FieldBroker implements MeasuredProgram {
         folder,
         Texts.format(
             """
-        connection other
-        address 127.0.0.1:%d
-        topic # both 1
-        restart_timeout 1
-        """,
+            connection other
+            address 127.0.0.1:%d
+            topic # both 1
+            restart_timeout 1
+            """,
             otherPort));
   }
 
@@ -90,10 +90,9 @@ public final class FieldBroker implements MeasuredProgram {
       throws IOException, InterruptedException {
     Path program =
         mosquitto()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "mosquitto is not installed; on Debian: apt-get install mosquitto"));
+            .orElseThrow(() ->
+                new IOException(
+                    "mosquitto is not installed; on Debian: apt-get install mosquitto"));
 
     Path config = folder.resolve("mosquitto-" + port + ".conf");
     // Keep mosquitto's defaults, except for an unlimited message queue, which the baseline needs.

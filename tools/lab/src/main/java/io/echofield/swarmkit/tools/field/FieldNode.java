@@ -80,13 +80,12 @@ public final class FieldNode implements MeasuredProgram {
       List<Callable<Void>> shares = new ArrayList<>();
       for (int share = 0; share < CONNECTIONS; share++) {
         int first = share;
-        shares.add(
-            () -> {
-              for (int i = first; i < ids.length; i += CONNECTIONS) {
-                ids[i] = addNotifyTask(placement, texts.get(i));
-              }
-              return null;
-            });
+        shares.add(() -> {
+          for (int i = first; i < ids.length; i += CONNECTIONS) {
+            ids[i] = addNotifyTask(placement, texts.get(i));
+          }
+          return null;
+        });
       }
       for (Future<Void> done : threads.invokeAll(shares)) {
         done.get();

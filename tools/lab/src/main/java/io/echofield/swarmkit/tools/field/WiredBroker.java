@@ -58,10 +58,9 @@ public final class WiredBroker {
       throws IOException, InterruptedException {
     Path program =
         FieldBroker.mosquitto()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "mosquitto is not installed; on Debian: apt-get install mosquitto"));
+            .orElseThrow(() ->
+                new IOException(
+                    "mosquitto is not installed; on Debian: apt-get install mosquitto"));
     Path config = folder.resolve("mosquitto.conf");
     Path chain = folder.resolve("chain.pem");
     Path key = folder.resolve("key.pem");

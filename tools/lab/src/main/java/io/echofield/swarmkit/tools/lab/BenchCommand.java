@@ -112,14 +112,13 @@ final class BenchCommand implements Callable<Integer> {
                     benchmark.name(), parameter.description(), parameter.defaultValue()));
       }
     }
-    texts.forEach(
-        (flag, text) ->
-            spec.addOption(
-                OptionSpec.builder(flag)
-                    .type(Long.class)
-                    .paramLabel("N")
-                    .description(text.toArray(String[]::new))
-                    .build()));
+    texts.forEach((flag, text) ->
+        spec.addOption(
+            OptionSpec.builder(flag)
+                .type(Long.class)
+                .paramLabel("N")
+                .description(text.toArray(String[]::new))
+                .build()));
     return spec;
   }
 

@@ -57,11 +57,10 @@ final class CampaignAnswer {
       lines.add("  repeat: " + replayCommand.apply(failure.seed()));
       failure
           .shortest()
-          .ifPresent(
-              shortest -> {
-                lines.add("  shortest failing scenario, for echofield sim run FILE:");
-                shortest.text().lines().map("    "::concat).forEach(lines::add);
-              });
+          .ifPresent(shortest -> {
+            lines.add("  shortest failing scenario, for echofield sim run FILE:");
+            shortest.text().lines().map("    "::concat).forEach(lines::add);
+          });
     }
     summary.air().ifPresent(use -> lines.addAll(use.lines()));
     lines.add(

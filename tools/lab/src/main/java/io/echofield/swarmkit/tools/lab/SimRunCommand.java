@@ -219,13 +219,11 @@ final class SimRunCommand implements Callable<Integer> {
           AnswerPrinter.print(
               globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
       report()
-          .ifPresent(
-              to -> {
-                Scenario reportedScenario = scenarios.apply(summary.seedToReport(span.last()));
-                to.write(
-                    RunRecorder.createReport(
-                        reportedScenario, runner, summary.describeReportedSeed()));
-              });
+          .ifPresent(to -> {
+            Scenario reportedScenario = scenarios.apply(summary.seedToReport(span.last()));
+            to.write(
+                RunRecorder.createReport(reportedScenario, runner, summary.describeReportedSeed()));
+          });
       return exit;
     } catch (ScenarioException e) {
       throw NamedScenario.invalidScenario(e);

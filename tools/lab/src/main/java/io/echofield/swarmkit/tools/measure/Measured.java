@@ -55,12 +55,11 @@ public record Measured(
     samples.keySet().stream()
         .map(s -> new Series(s.workload(), Trial.OURS, s.metric()))
         .distinct()
-        .forEach(
-            ours ->
-                samples.keySet().stream()
-                    .filter(s -> s.metric().equals(ours.metric()))
-                    .filter(s -> s.workload().equals(ours.workload()))
-                    .forEach(s -> rows.add(row(s, ours))));
+        .forEach(ours ->
+            samples.keySet().stream()
+                .filter(s -> s.metric().equals(ours.metric()))
+                .filter(s -> s.workload().equals(ours.workload()))
+                .forEach(s -> rows.add(row(s, ours))));
     return rows;
   }
 

@@ -166,12 +166,11 @@ public final class ClaimSchedule implements SwarmWatcher {
         && !node.core().hasActiveWork()
         && node.core().ledger().logs().values().stream()
             .filter(log -> log.log().author().equals(node.author()))
-            .allMatch(
-                log ->
-                    swarm.nodes().stream()
-                        .filter(VirtualNode::isRunning)
-                        .allMatch(
-                            other -> other.core().ledger().log(log.log()).count() == log.count()));
+            .allMatch(log ->
+                swarm.nodes().stream()
+                    .filter(VirtualNode::isRunning)
+                    .allMatch(
+                        other -> other.core().ledger().log(log.log()).count() == log.count()));
   }
 
   /** Waits until all tasks have run and all nodes know it. */

@@ -154,14 +154,10 @@ final class Expectations {
       }
     }
     return simulation.running().stream()
-        .filter(
-            node ->
-                !node.acknowledgedTasks.stream()
-                    .allMatch(
-                        task ->
-                            node.task(task)
-                                .filter(view -> view.status() == TaskStatus.DONE)
-                                .isPresent()))
+        .filter(node ->
+            !node.acknowledgedTasks.stream()
+                .allMatch(task ->
+                    node.task(task).filter(view -> view.status() == TaskStatus.DONE).isPresent()))
         .map(node -> "a task of " + simulation.nameOf(node) + " is not done")
         .findFirst();
   }

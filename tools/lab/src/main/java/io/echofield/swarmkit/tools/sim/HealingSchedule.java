@@ -151,10 +151,8 @@ public final class HealingSchedule {
       List<Allowance> limits =
           action.equals("reboot") ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
       return limits.stream()
-          .filter(
-              limit ->
-                  times.stream().filter(time -> now - time < limit.millis()).count()
-                      > limit.times())
+          .filter(limit ->
+              times.stream().filter(time -> now - time < limit.millis()).count() > limit.times())
           .findFirst();
     }
 
@@ -175,10 +173,9 @@ public final class HealingSchedule {
               .filter(episode -> episode.rule().name().equals("web"))
               .flatMap(episode -> episode.task().stream())
               .flatMap(task -> node.core().waitReason(task).stream())
-              .anyMatch(
-                  reason ->
-                      reason.is(WaitCode.WAIT_LIMIT)
-                          && reason.text("of").equals(ActionHistory.NODE_LIMIT_LABEL));
+              .anyMatch(reason ->
+                  reason.is(WaitCode.WAIT_LIMIT)
+                      && reason.text("of").equals(ActionHistory.NODE_LIMIT_LABEL));
     }
 
     boolean isDisrupting() {
@@ -247,10 +244,9 @@ public final class HealingSchedule {
     /** Whether no node has joined or left so recently that its peers may have stale information. */
     private boolean allSettled(long now) {
       return stations.stream()
-          .allMatch(
-              station ->
-                  station.connectedSinceMillis >= 0
-                      && now - station.connectedSinceMillis >= CONTACT_MILLIS_MIN);
+          .allMatch(station ->
+              station.connectedSinceMillis >= 0
+                  && now - station.connectedSinceMillis >= CONTACT_MILLIS_MIN);
     }
   }
 

@@ -94,10 +94,9 @@ final class NodeStatements {
     if (!point.isEmpty()) {
       node.crashes.add(
           CrashPoint.of(point)
-              .orElseThrow(
-                  () ->
-                      new ScenarioException(
-                          "expected before commit, after commit, before keep or at start")));
+              .orElseThrow(() ->
+                  new ScenarioException(
+                      "expected before commit, after commit, before keep or at start")));
     } else if (node.isRunning()) {
       node.crash();
     }

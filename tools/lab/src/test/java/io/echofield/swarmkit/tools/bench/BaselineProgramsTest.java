@@ -26,18 +26,16 @@ class BaselineProgramsTest {
     Map<String, Object> locked =
         new AnswerFields(json("package-lock.json")).doc("packages").fields();
     assertThat(wanted).hasSize(3);
-    wanted.forEach(
-        (name, version) -> {
-          assertThat(version.toString()).matches("\\d+\\.\\d+\\.\\d+");
-          AnswerFields entry = new AnswerFields(locked).doc("node_modules/" + name);
-          assertThat(entry.text("version")).as(name).isEqualTo(version);
-        });
-    locked.forEach(
-        (path, fields) -> {
-          AnswerFields entry = new AnswerFields(locked).doc(path);
-          assertThat(path.isEmpty() || entry.text("integrity").startsWith("sha512-")).isTrue();
-          assertThat(entry.has("resolved")).as(path).isFalse();
-        });
+    wanted.forEach((name, version) -> {
+      assertThat(version.toString()).matches("\\d+\\.\\d+\\.\\d+");
+      AnswerFields entry = new AnswerFields(locked).doc("node_modules/" + name);
+      assertThat(entry.text("version")).as(name).isEqualTo(version);
+    });
+    locked.forEach((path, fields) -> {
+      AnswerFields entry = new AnswerFields(locked).doc(path);
+      assertThat(path.isEmpty() || entry.text("integrity").startsWith("sha512-")).isTrue();
+      assertThat(entry.has("resolved")).as(path).isFalse();
+    });
   }
 
   @Test

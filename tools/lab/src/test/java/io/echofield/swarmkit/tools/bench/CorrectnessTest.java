@@ -32,12 +32,11 @@ class CorrectnessTest {
   void manySchedulesCompleteTheirTask() {
     long ended =
         LongStream.range(0, SEEDS)
-            .filter(
-                seed -> {
-                  TaskLedgerReplica keeper = new TaskLedgerReplica();
-                  DoneSchedule.losesDone(keeper, seed);
-                  return keeper.wasFinished();
-                })
+            .filter(seed -> {
+              TaskLedgerReplica keeper = new TaskLedgerReplica();
+              DoneSchedule.losesDone(keeper, seed);
+              return keeper.wasFinished();
+            })
             .count();
     assertThat(ended).isGreaterThan(SEEDS / 4);
   }

@@ -43,12 +43,11 @@ class RoundsTest {
   @Test
   void everyTrialHasAnEmptyFolderAndNothingIsLeft() throws Exception {
     run(
-        new Toy(
-            (side, folder) -> {
-              assertThat(folder).isEmptyDirectory();
-              Files.writeString(folder.resolve("left"), "over");
-              return 1;
-            }),
+        new Toy((side, folder) -> {
+          assertThat(folder).isEmptyDirectory();
+          Files.writeString(folder.resolve("left"), "over");
+          return 1;
+        }),
         2);
     assertThat(root).isEmptyDirectory();
   }
@@ -56,13 +55,12 @@ class RoundsTest {
   @Test
   void aSystemThatFailsIsNamedAndNothingIsLeft() {
     Toy broken =
-        new Toy(
-            (side, folder) -> {
-              if (side.equals("peer")) {
-                throw new IOException("no such thing");
-              }
-              return 1;
-            });
+        new Toy((side, folder) -> {
+          if (side.equals("peer")) {
+            throw new IOException("no such thing");
+          }
+          return 1;
+        });
     assertThatThrownBy(() -> run(broken, 1))
         .isInstanceOf(MeasureException.class)
         .hasMessage("toy, warming up: w, peer: no such thing");

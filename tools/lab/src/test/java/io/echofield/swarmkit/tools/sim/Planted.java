@@ -109,105 +109,97 @@ final class Planted {
   /** A node always writes to its first log, whatever happened to its store. */
   static Tamper oneLogForEver() {
     Map<Author, LogId> first = new HashMap<>();
-    return drafts(
-        d -> {
-          LogId log = first.computeIfAbsent(d.log().author(), author -> d.log());
-          return new Draft(log, d.seq(), d.group(), d.task(), d.hlc(), d.body());
-        });
+    return drafts(d -> {
+      LogId log = first.computeIfAbsent(d.log().author(), author -> d.log());
+      return new Draft(log, d.seq(), d.group(), d.task(), d.hlc(), d.body());
+    });
   }
 
   /** Changes the messages of a node. */
   static Tamper sends(UnaryOperator<List<Send>> changed) {
-    return outcomes(
-        (node, o) ->
-            new Outcome(
-                o.writes(),
-                o.continuity(),
-                changed.apply(o.sends()),
-                o.replies(),
-                o.jobs(),
-                o.wakeAtMonoMillis()));
+    return outcomes((node, o) ->
+        new Outcome(
+            o.writes(),
+            o.continuity(),
+            changed.apply(o.sends()),
+            o.replies(),
+            o.jobs(),
+            o.wakeAtMonoMillis()));
   }
 
   /** A link removes entries from its outbox as soon as they were sent. */
   static Tamper sentIsDelivered() {
-    return outcomes(
-        (node, o) -> {
-          List<Write> writes = new ArrayList<>(o.writes());
-          for (Write write : o.writes()) {
-            if (write instanceof Write.Append append) {
-              long arrival = append.stored().arrival();
-              writes.add(new Write.Cursor(node.cells().get(0).name(), arrival));
-            }
-          }
-          return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
-        });
+    return outcomes((node, o) -> {
+      List<Write> writes = new ArrayList<>(o.writes());
+      for (Write write : o.writes()) {
+        if (write instanceof Write.Append append) {
+          long arrival = append.stored().arrival();
+          writes.add(new Write.Cursor(node.cells().get(0).name(), arrival));
+        }
+      }
+      return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
+    });
   }
 
   /** Timers use the wall clock. */
   static Tamper wallTimers() {
-    return outcomes(
-        (node, o) -> {
-          boolean never = o.wakeAtMonoMillis() == Long.MAX_VALUE;
-          long wake = never ? Long.MAX_VALUE : o.wakeAtMonoMillis() - node.clock.skewMillis;
-          return with(o, o.writes(), o.jobs(), wake);
-        });
+    return outcomes((node, o) -> {
+      boolean never = o.wakeAtMonoMillis() == Long.MAX_VALUE;
+      long wake = never ? Long.MAX_VALUE : o.wakeAtMonoMillis() - node.clock.skewMillis;
+      return with(o, o.writes(), o.jobs(), wake);
+    });
   }
 
   /** Starts tasks that another node holds, as if an old beacon had renewed their lease. */
   static Tamper startsWhatOthersHold() {
-    return outcomes(
-        (node, o) -> {
-          List<Job> jobs = new ArrayList<>(o.jobs());
-          for (Write write : o.writes()) {
-            if (write instanceof Write.Append append
-                && append.stored().entry().body() instanceof Body.Life life
-                && life.phase() == Phase.RUNNING
-                && !append.stored().entry().author().equals(node.author())) {
-              node.core()
-                  .ledger()
-                  .task(append.stored().entry().key().orElseThrow())
-                  .ifPresent(
-                      task ->
-                          jobs.add(
-                              new Job.RunAction(
-                                  task.id(),
-                                  life.gen(),
-                                  life.term(),
-                                  new ActionName("noop"),
-                                  new TreeMap<>(),
-                                  false,
-                                  false,
-                                  false,
-                                  false)));
-            }
-          }
-          return with(o, o.writes(), jobs, o.wakeAtMonoMillis());
-        });
+    return outcomes((node, o) -> {
+      List<Job> jobs = new ArrayList<>(o.jobs());
+      for (Write write : o.writes()) {
+        if (write instanceof Write.Append append
+            && append.stored().entry().body() instanceof Body.Life life
+            && life.phase() == Phase.RUNNING
+            && !append.stored().entry().author().equals(node.author())) {
+          node.core()
+              .ledger()
+              .task(append.stored().entry().key().orElseThrow())
+              .ifPresent(task ->
+                  jobs.add(
+                      new Job.RunAction(
+                          task.id(),
+                          life.gen(),
+                          life.term(),
+                          new ActionName("noop"),
+                          new TreeMap<>(),
+                          false,
+                          false,
+                          false,
+                          false)));
+        }
+      }
+      return with(o, o.writes(), jobs, o.wakeAtMonoMillis());
+    });
   }
 
   /** Delays jobs by this time, whatever happened to their tasks meanwhile. */
   static Tamper startsLate(long byMillis) {
     Map<VirtualNode, NavigableMap<Long, List<Job>>> held = new HashMap<>();
-    return outcomes(
-        (node, o) -> {
-          long now = node.swarm().nowMillis();
-          NavigableMap<Long, List<Job>> late = held.computeIfAbsent(node, n -> new TreeMap<>());
-          late.computeIfAbsent(now + byMillis, at -> new ArrayList<>()).addAll(o.jobs());
-          NavigableMap<Long, List<Job>> due = late.headMap(now, true);
-          List<Job> jobs = due.values().stream().flatMap(List::stream).toList();
-          due.clear();
-          return with(o, o.writes(), jobs, o.wakeAtMonoMillis());
-        });
+    return outcomes((node, o) -> {
+      long now = node.swarm().nowMillis();
+      NavigableMap<Long, List<Job>> late = held.computeIfAbsent(node, n -> new TreeMap<>());
+      late.computeIfAbsent(now + byMillis, at -> new ArrayList<>()).addAll(o.jobs());
+      NavigableMap<Long, List<Job>> due = late.headMap(now, true);
+      List<Job> jobs = due.values().stream().flatMap(List::stream).toList();
+      due.clear();
+      return with(o, o.writes(), jobs, o.wakeAtMonoMillis());
+    });
   }
 
   /** Loses a task's live entries as soon as the task is cancelled. */
   static Tamper dropsLiveOfCancelled() {
-    return outcomes(
-        (node, o) -> {
-          List<Write> writes = o.writes().stream().map(w -> withoutCancelled(node, w)).toList();
-          return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
-        });
+    return outcomes((node, o) -> {
+      List<Write> writes = o.writes().stream().map(w -> withoutCancelled(node, w)).toList();
+      return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
+    });
   }
 
   private static Write withoutCancelled(VirtualNode node, Write write) {
@@ -224,11 +216,10 @@ final class Planted {
   /** One node sends no beacons. */
   static Tamper sendsNoBeacons(int number) {
     Tamper silent =
-        sends(
-            sends ->
-                sends.stream()
-                    .filter(s -> !(s instanceof Send.OfFrame f) || !f.channel().ofBeacons())
-                    .toList());
+        sends(sends ->
+            sends.stream()
+                .filter(s -> !(s instanceof Send.OfFrame f) || !f.channel().ofBeacons())
+                .toList());
     return when(node -> node.number() == number, silent);
   }
 
@@ -248,13 +239,12 @@ final class Planted {
 
   /** Never runs actions: their start is durable, but nothing follows. */
   static Tamper neverRuns() {
-    return outcomes(
-        (node, o) ->
-            with(
-                o,
-                o.writes(),
-                o.jobs().stream().filter(job -> !(job instanceof Job.RunAction)).toList(),
-                o.wakeAtMonoMillis()));
+    return outcomes((node, o) ->
+        with(
+            o,
+            o.writes(),
+            o.jobs().stream().filter(job -> !(job instanceof Job.RunAction)).toList(),
+            o.wakeAtMonoMillis()));
   }
 
   /**
@@ -313,17 +303,16 @@ final class Planted {
 
   /** Writes all its entries about tasks again, a hundred times. */
   static Tamper writesEndlessly() {
-    return outcomes(
-        (node, o) -> {
-          List<Write> writes = new ArrayList<>(o.writes());
-          for (int i = 0; i < 99; i++) {
-            o.writes().stream().filter(Write.Live.class::isInstance).forEach(writes::add);
-            o.writes().stream().filter(Write.Due.class::isInstance).forEach(writes::add);
-            o.writes().stream().filter(Write.Log.class::isInstance).forEach(writes::add);
-            o.writes().stream().filter(Write.Counter.class::isInstance).forEach(writes::add);
-          }
-          return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
-        });
+    return outcomes((node, o) -> {
+      List<Write> writes = new ArrayList<>(o.writes());
+      for (int i = 0; i < 99; i++) {
+        o.writes().stream().filter(Write.Live.class::isInstance).forEach(writes::add);
+        o.writes().stream().filter(Write.Due.class::isInstance).forEach(writes::add);
+        o.writes().stream().filter(Write.Log.class::isInstance).forEach(writes::add);
+        o.writes().stream().filter(Write.Counter.class::isInstance).forEach(writes::add);
+      }
+      return with(o, writes, o.jobs(), o.wakeAtMonoMillis());
+    });
   }
 
   /** Sends nothing but beacons. */

@@ -47,11 +47,10 @@ class SimRunTest {
     assertThat(failure.seed()).isEqualTo(2);
     assertThat(failure.violations())
         .singleElement()
-        .satisfies(
-            violation -> {
-              assertThat(violation.invariant()).isEqualTo(SimRun.UNCAUGHT_EXCEPTION);
-              assertThat(violation.text()).contains("planted", "FallsOver.afterStatement");
-            });
+        .satisfies(violation -> {
+          assertThat(violation.invariant()).isEqualTo(SimRun.UNCAUGHT_EXCEPTION);
+          assertThat(violation.text()).contains("planted", "FallsOver.afterStatement");
+        });
     assertThat(failure.shortest().orElseThrow().events()).isEmpty();
     assertThat(summary.seedToReport(3)).isEqualTo(2);
     assertThat(summary.describeReportedSeed()).isEqualTo("The first seed that failed; 1 of 3 did");

@@ -197,9 +197,8 @@ final class BrokerTakeover {
    */
   static List<String> unreachableMembers(SwarmNode node) {
     return node.roster().members().stream()
-        .filter(
-            member ->
-                !member.hasAuthority() && Contact.viewIfReachable(node, member.author()).isEmpty())
+        .filter(member ->
+            !member.hasAuthority() && Contact.viewIfReachable(node, member.author()).isEmpty())
         .map(member -> member.name().text())
         .sorted(NaturalOrder.NAMES)
         .toList();

@@ -401,13 +401,12 @@ final class JoinRoutes {
       Map<LinkName, LinkStatus> states, Set<LinkName> reachedLinks, boolean member) {
     Map<String, LinkStatus> byAddress = new HashMap<>();
     Set<String> reached = new HashSet<>(pinnedAddresses);
-    states.forEach(
-        (name, state) -> {
-          byAddress.merge(addressByLink.get(name), state, this::moreInformative);
-          if (inviterLinks.contains(name) && (isUp(state) || reachedLinks.contains(name))) {
-            reached.add(addressByLink.get(name));
-          }
-        });
+    states.forEach((name, state) -> {
+      byAddress.merge(addressByLink.get(name), state, this::moreInformative);
+      if (inviterLinks.contains(name) && (isUp(state) || reachedLinks.contains(name))) {
+        reached.add(addressByLink.get(name));
+      }
+    });
     List<String> offered =
         uriToStoreByLink.values().stream().filter(text -> !explicitLinks.contains(text)).toList();
     return new LinkRetention(

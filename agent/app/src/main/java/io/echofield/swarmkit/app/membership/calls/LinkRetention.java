@@ -66,13 +66,12 @@ record LinkRetention(
     LinkName inviter = new LinkName(grant.invitedBy());
     answered
         .filter(text -> !isReplaced(text))
-        .map(
-            text ->
-                grant.links().stream()
-                    .filter(link -> addressOf(link).equals(addressOf(text)))
-                    .findFirst()
-                    .map(link -> withName(link, inviter, stored))
-                    .orElse(text))
+        .map(text ->
+            grant.links().stream()
+                .filter(link -> addressOf(link).equals(addressOf(text)))
+                .findFirst()
+                .map(link -> withName(link, inviter, stored))
+                .orElse(text))
         .ifPresent(link -> selected.add(withTariff(link, selected)));
     if (wasMember) {
       Map<String, List<String>> kinds =
@@ -98,11 +97,10 @@ record LinkRetention(
     StoredLink link = new StoredLink(text);
     return explicitLinks.stream()
         .map(StoredLink::new)
-        .anyMatch(
-            given ->
-                given.address().equals(link.address())
-                    || (inviterAddresses.contains(given.address())
-                        && given.scheme().equals(link.scheme())));
+        .anyMatch(given ->
+            given.address().equals(link.address())
+                || (inviterAddresses.contains(given.address())
+                    && given.scheme().equals(link.scheme())));
   }
 
   /**
@@ -114,9 +112,8 @@ record LinkRetention(
     return grant.links().stream()
         .map(StoredLink::new)
         .filter(known -> known.scheme().equals(link.scheme()))
-        .filter(
-            known ->
-                known.address().equals(link.address()) || inviterAddresses.contains(link.address()))
+        .filter(known ->
+            known.address().equals(link.address()) || inviterAddresses.contains(link.address()))
         .findFirst()
         .map(known -> link.withKeyOf(known).text())
         .orElse(text);

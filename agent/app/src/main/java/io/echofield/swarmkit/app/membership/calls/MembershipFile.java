@@ -88,19 +88,17 @@ public final class MembershipFile {
    */
   private static List<Entry> rosterIfShort(AgentNode node) {
     return node.driver()
-        .query(
-            n ->
-                n.roster().itemCount() > RosterFile.ENTRIES_MAX
-                    ? List.<Entry>of()
-                    : Stream.concat(
-                            n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE).stream(),
-                            n.ledger().floors().newestHead().stream())
-                        .toList())
+        .query(n ->
+            n.roster().itemCount() > RosterFile.ENTRIES_MAX
+                ? List.<Entry>of()
+                : Stream.concat(
+                        n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE).stream(),
+                        n.ledger().floors().newestHead().stream())
+                    .toList())
         // The machine has already been admitted, so it must get its key even if the roster cannot
         // be read.
-        .handle(
-            (all, failure) ->
-                failure == null && MembershipText.canInclude(all) ? all : List.<Entry>of())
+        .handle((all, failure) ->
+            failure == null && MembershipText.canInclude(all) ? all : List.<Entry>of())
         .join();
   }
 
@@ -112,12 +110,11 @@ public final class MembershipFile {
     List<StoredEntry> page =
         NodeAnswers.await(
             node.driver()
-                .query(
-                    n ->
-                        RosterEntries.arrivedAfter(after, n.ledger().reader())
-                            .filter(n.roster()::isAuthoritative)
-                            .limit(PAGE_ENTRIES)
-                            .toList()));
+                .query(n ->
+                    RosterEntries.arrivedAfter(after, n.ledger().reader())
+                        .filter(n.roster()::isAuthoritative)
+                        .limit(PAGE_ENTRIES)
+                        .toList()));
     if (page.isEmpty()) {
       return new RosterPage(Optional.empty(), Optional.empty());
     }

@@ -36,12 +36,9 @@ final class OpenTasks {
   static List<TaskView> createdBy(SwarmNode node) {
     Set<TaskId> ids = new TreeSet<>();
     List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
-    own.removeIf(
-        task ->
-            !task.prerequisite()
-                    .map(id -> ids.contains(id) || node.ledger().isDone(id))
-                    .orElse(true)
-                || !ids.add(task.id()));
+    own.removeIf(task ->
+        !task.prerequisite().map(id -> ids.contains(id) || node.ledger().isDone(id)).orElse(true)
+            || !ids.add(task.id()));
     return own;
   }
 
@@ -84,11 +81,8 @@ final class OpenTasks {
   private static boolean isUnmovableTransfer(SwarmNode node, TaskView task, Member old) {
     return task.target().equals(Optional.of(old.author()))
         && TransferKind.of(task)
-            .filter(
-                kind ->
-                    kind != TransferKind.PUT
-                        || task.isSettled()
-                        || !task.creator().equals(node.self()))
+            .filter(kind ->
+                kind != TransferKind.PUT || task.isSettled() || !task.creator().equals(node.self()))
             .isPresent();
   }
 
@@ -148,10 +142,9 @@ final class OpenTasks {
     for (TaskView task : tasks) {
       Optional<TaskId> after =
           task.prerequisite()
-              .flatMap(
-                  old ->
-                      Optional.ofNullable(added.get(old))
-                          .or(() -> node.isPresent() ? Optional.of(old) : Optional.empty()));
+              .flatMap(old ->
+                  Optional.ofNullable(added.get(old))
+                      .or(() -> node.isPresent() ? Optional.of(old) : Optional.empty()));
       try {
         Reply.Result result = driver.command(recreateCommand(task, after, node, target)).join();
         if (result instanceof Reply.Accepted accepted) {

@@ -13,13 +13,11 @@ final class Preconditions {
 
   static ClosedSwarm requireClosedSwarm(AgentNode node) throws AgentException {
     return node.closedSwarm()
-        .orElseThrow(
-            () ->
-                new AgentException(
-                    Exit.FAILED,
-                    "the swarm of %s is open: it has no members"
-                        .formatted(node.settings().nodeId()),
-                    "close it: echofield swarm create NAME, or join another: echofield join CODE"));
+        .orElseThrow(() ->
+            new AgentException(
+                Exit.FAILED,
+                "the swarm of %s is open: it has no members".formatted(node.settings().nodeId()),
+                "close it: echofield swarm create NAME, or join another: echofield join CODE"));
   }
 
   /** Names a swarm other than {@code own} in a message. Titles are not unique. */

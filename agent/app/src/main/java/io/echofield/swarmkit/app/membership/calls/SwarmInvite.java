@@ -165,13 +165,12 @@ public final class SwarmInvite {
   /** Describes open invitations. */
   static List<InvitationRow> rows(List<Invitation> invitations) {
     return invitations.stream()
-        .map(
-            each ->
-                new InvitationRow(
-                    shortId(each),
-                    each.node().map(NodeId::text),
-                    each.uses() - each.joinedNodes().size(),
-                    Documents.time(each.expiresWallMillis())))
+        .map(each ->
+            new InvitationRow(
+                shortId(each),
+                each.node().map(NodeId::text),
+                each.uses() - each.joinedNodes().size(),
+                Documents.time(each.expiresWallMillis())))
         .toList();
   }
 

@@ -118,11 +118,10 @@ public final class SwarmLeave {
 
   private static List<Member> otherMembers(AgentNode node) {
     return node.driver()
-        .query(
-            n ->
-                n.roster().members().stream()
-                    .filter(member -> !member.author().equals(n.self()))
-                    .toList())
+        .query(n ->
+            n.roster().members().stream()
+                .filter(member -> !member.author().equals(n.self()))
+                .toList())
         .join();
   }
 

@@ -271,10 +271,8 @@ public final class SwarmMembership {
     List<Member> members = node.driver().query(n -> n.roster().members()).join();
     List<Member> found =
         members.stream()
-            .filter(
-                each ->
-                    each.name().text().equals(nameOrKey)
-                        || matchesKeyPrefix(each.author(), nameOrKey))
+            .filter(each ->
+                each.name().text().equals(nameOrKey) || matchesKeyPrefix(each.author(), nameOrKey))
             .toList();
     if (found.size() != 1) {
       String known =

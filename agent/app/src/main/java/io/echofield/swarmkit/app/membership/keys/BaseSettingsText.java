@@ -27,11 +27,10 @@ public record BaseSettingsText(long writtenMillis, SortedMap<String, String> con
   /** Formats the lines that follow a {@link TakeoverText}. */
   public String text() {
     StringBuilder text = new StringBuilder(WRITTEN_PREFIX + writtenMillis + "\n");
-    contentByName.forEach(
-        (name, content) ->
-            text.append(FILE_PREFIX + name + " ")
-                .append(Base64.getEncoder().encodeToString(content.getBytes(UTF_8)))
-                .append('\n'));
+    contentByName.forEach((name, content) ->
+        text.append(FILE_PREFIX + name + " ")
+            .append(Base64.getEncoder().encodeToString(content.getBytes(UTF_8)))
+            .append('\n'));
     return text.toString();
   }
 

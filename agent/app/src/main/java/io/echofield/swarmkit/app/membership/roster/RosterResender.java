@@ -368,14 +368,13 @@ public final class RosterResender {
       return;
     }
     nextBurstMono = mono + BURST_PAUSE_MILLIS;
-    unsentMessagesByLink.forEach(
-        (link, messages) -> {
-          int bytes = 0;
-          while (bytes < BURST_BYTES && !messages.isEmpty()) {
-            bytes += messages.element().size();
-            port.post(link, messages.remove());
-          }
-        });
+    unsentMessagesByLink.forEach((link, messages) -> {
+      int bytes = 0;
+      while (bytes < BURST_BYTES && !messages.isEmpty()) {
+        bytes += messages.element().size();
+        port.post(link, messages.remove());
+      }
+    });
     unsentMessagesByLink.values().removeIf(Deque::isEmpty);
   }
 

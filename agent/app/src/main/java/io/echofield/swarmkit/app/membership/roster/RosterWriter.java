@@ -42,11 +42,9 @@ public final class RosterWriter {
     try {
       PreparedChange prepared =
           driver
-              .query(
-                  node ->
-                      new PreparedChange(
-                          composer.readBase(node.roster(), node.ledger(), keys),
-                          change.apply(node)))
+              .query(node ->
+                  new PreparedChange(
+                      composer.readBase(node.roster(), node.ledger(), keys), change.apply(node)))
               .join();
       HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
       List<Entry> entries = composer.compose(prepared.base(), prepared.change(), now);

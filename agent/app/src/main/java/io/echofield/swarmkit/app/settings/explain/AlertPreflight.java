@@ -53,10 +53,9 @@ final class AlertPreflight {
           && destination.address().startsWith(Destination.FILE)) {
         Path file = AddressFile.path(destination.address());
         readLines(file, "one address in each line", warnings)
-            .forEach(
-                line ->
-                    parseFileLine(file, line, destination, warnings)
-                        .ifPresent(at -> checkUsage(at, destination, warnings)));
+            .forEach(line ->
+                parseFileLine(file, line, destination, warnings)
+                    .ifPresent(at -> checkUsage(at, destination, warnings)));
         checkPermissions(file, warnings);
       } else if (destination.kind() == Destination.Kind.URL) {
         tryParse(destination.address())

@@ -60,12 +60,11 @@ public final class CollectPreflight {
 
   private static boolean hasExternalBroker(Settings settings, LinkName name) {
     return settings.links().stream()
-        .anyMatch(
-            link ->
-                link instanceof MqttLinkSetting mqtt
-                    && mqtt.name().equals(name)
-                    && !mqtt.swarm()
-                    && mqtt.radio().isEmpty());
+        .anyMatch(link ->
+            link instanceof MqttLinkSetting mqtt
+                && mqtt.name().equals(name)
+                && !mqtt.swarm()
+                && mqtt.radio().isEmpty());
   }
 
   /** Returns a warning for each other source whose files this one may delete. */
@@ -74,18 +73,16 @@ public final class CollectPreflight {
       return List.of();
     }
     return all.stream()
-        .filter(
-            other ->
-                !other.equals(source)
-                    && other instanceof FolderSetting folder
-                    && shareFiles(source, folder))
-        .map(
-            other ->
-                "%s may delete files before %s has sent them; they then arrive only under %s"
-                    .formatted(
-                        CollectModule.SOURCES.key(source),
-                        CollectModule.SOURCES.key(other),
-                        source.name()))
+        .filter(other ->
+            !other.equals(source)
+                && other instanceof FolderSetting folder
+                && shareFiles(source, folder))
+        .map(other ->
+            "%s may delete files before %s has sent them; they then arrive only under %s"
+                .formatted(
+                    CollectModule.SOURCES.key(source),
+                    CollectModule.SOURCES.key(other),
+                    source.name()))
         .toList();
   }
 
@@ -112,11 +109,10 @@ public final class CollectPreflight {
         .filter(glob -> glob.matches("[0-9]+[smhd]"))
         .findFirst()
         .map(glob -> "except takes file names; did you mean expect: " + glob + "?")
-        .or(
-            () ->
-                Stream.concat(source.only().stream(), source.except().stream())
-                    .flatMap(glob -> patternFault(glob).stream())
-                    .findFirst());
+        .or(() ->
+            Stream.concat(source.only().stream(), source.except().stream())
+                .flatMap(glob -> patternFault(glob).stream())
+                .findFirst());
   }
 
   private static Optional<String> patternFault(String glob) {

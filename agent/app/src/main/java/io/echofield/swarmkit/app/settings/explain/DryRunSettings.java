@@ -47,13 +47,12 @@ public final class DryRunSettings implements DryRuns {
         if (rule.steps().contains(action.name())) {
           dryRuns
               .pendingConfirmation(action, action.fixed())
-              .ifPresent(
-                  why ->
-                      problems.add(
-                          ProblemCode.CLEANING_UNCONFIRMED
-                              .reason()
-                              .with("action", action.name().text())
-                              .with("cause", why)));
+              .ifPresent(why ->
+                  problems.add(
+                      ProblemCode.CLEANING_UNCONFIRMED
+                          .reason()
+                          .with("action", action.name().text())
+                          .with("cause", why)));
         }
       }
     }

@@ -84,9 +84,8 @@ final class HarmWarnings {
     first.flatMap(action -> singleSampleWarning(rule, action)).ifPresent(lines::add);
     first
         .filter(action -> POWER_HANDLERS.contains(action.handler()))
-        .flatMap(
-            action ->
-                earlyShutdownWarning(rule, action).or(() -> rebootForServiceWarning(rule, repairs)))
+        .flatMap(action ->
+            earlyShutdownWarning(rule, action).or(() -> rebootForServiceWarning(rule, repairs)))
         .ifPresent(lines::add);
     repairs.stream()
         .filter(action -> action.handler().equals(PowerHandler.REBOOT))
@@ -153,10 +152,9 @@ final class HarmWarnings {
             || settings.checks().named().stream()
                 .filter(check -> check.subject().kind().equals("reach"))
                 .map(NamedCheck::name)
-                .anyMatch(
-                    name ->
-                        trouble.reading().equals(name + "_ms")
-                            || trouble.reading().equals(name + Term.UP));
+                .anyMatch(name ->
+                    trouble.reading().equals(name + "_ms")
+                        || trouble.reading().equals(name + Term.UP));
     return isNoisy
             && rule.terms().stream().allMatch(term -> term.hold().equals(Hold.NOW))
             && !action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
@@ -180,13 +178,12 @@ final class HarmWarnings {
         .filter(other -> millis(rule.trouble().hold()) <= millis(other.trouble().hold()))
         .flatMap(other -> firstRepair(other).stream())
         .findFirst()
-        .map(
-            milder ->
-                "another rule would "
-                    + effect(milder)
-                    + " for the same fault, but this one may "
-                    + effect(action)
-                    + " first; write one rule with both actions, this one last");
+        .map(milder ->
+            "another rule would "
+                + effect(milder)
+                + " for the same fault, but this one may "
+                + effect(action)
+                + " first; write one rule with both actions, this one last");
   }
 
   /**
@@ -198,11 +195,10 @@ final class HarmWarnings {
         .filter(other -> !other.name().equals(rule.name()))
         .filter(other -> isSame(rule.trouble(), other.trouble()))
         .filter(other -> rule.terms().size() == 1 && other.terms().size() == 1)
-        .filter(
-            other ->
-                firstRepair(other)
-                    .filter(step -> !POWER_HANDLERS.contains(step.handler()))
-                    .isPresent());
+        .filter(other ->
+            firstRepair(other)
+                .filter(step -> !POWER_HANDLERS.contains(step.handler()))
+                .isPresent());
   }
 
   private Optional<Action> firstRepair(Rule rule) {
@@ -231,17 +227,15 @@ final class HarmWarnings {
     }
     return settings.checks().named().stream()
         .filter(check -> isSame(trouble, Term.down(check.name(), trouble.hold())))
-        .flatMap(
-            check ->
-                check.subject() instanceof LocalService local
-                    ? Stream.of(local.service())
-                    : Stream.<String>empty())
+        .flatMap(check ->
+            check.subject() instanceof LocalService local
+                ? Stream.of(local.service())
+                : Stream.<String>empty())
         .findFirst()
-        .map(
-            service ->
-                "this reboots the whole machine for one service; try the service first: `do: [{restart: "
-                    + service
-                    + "}, reboot]`");
+        .map(service ->
+            "this reboots the whole machine for one service; try the service first: `do: [{restart: "
+                + service
+                + "}, reboot]`");
   }
 
   /** Warns if the configured rate limits permit a reboot loop. */

@@ -237,10 +237,9 @@ public final class Preflight {
   private static Optional<String> checkReadable(Path path) {
     return Optional.of(path)
         .filter(file -> !Files.isReadable(file) || Files.isDirectory(file))
-        .map(
-            file ->
-                Files.exists(file)
-                    ? ThisUser.name() + " cannot read " + file
-                    : "there is no file " + file + " on this machine");
+        .map(file ->
+            Files.exists(file)
+                ? ThisUser.name() + " cannot read " + file
+                : "there is no file " + file + " on this machine");
   }
 }

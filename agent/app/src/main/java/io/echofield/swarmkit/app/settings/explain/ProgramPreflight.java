@@ -57,21 +57,18 @@ final class ProgramPreflight {
       }
       if (check.subject() instanceof Plugin plugin) {
         checkExecutable(plugin.command().get(0))
-            .ifPresent(
-                why ->
-                    lines.put(
-                        "health.checks.plugin." + check.name(),
-                        "the check " + check.name() + " cannot run: " + why));
+            .ifPresent(why ->
+                lines.put(
+                    "health.checks.plugin." + check.name(),
+                    "the check " + check.name() + " cannot run: " + why));
       }
     }
     for (Action action : settings.remediation().actions()) {
       RootActions.unavailableReason(action)
           .or(() -> checkProgram(action))
-          .ifPresent(
-              why ->
-                  lines.put(
-                      "remediation.actions." + action.name(),
-                      action.name() + " will fail: " + why));
+          .ifPresent(why ->
+              lines.put(
+                  "remediation.actions." + action.name(), action.name() + " will fail: " + why));
     }
     return lines;
   }
@@ -85,11 +82,8 @@ final class ProgramPreflight {
         .flatMap(name -> Stream.ofNullable(action.fixed().get(name)))
         .flatMap(
             text -> CommandLine.parse(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
-        .flatMap(
-            line ->
-                checkExecutable(line.words().get(0))
-                    .or(() -> checkPrivileges(action, line))
-                    .stream())
+        .flatMap(line ->
+            checkExecutable(line.words().get(0)).or(() -> checkPrivileges(action, line)).stream())
         .findFirst();
   }
 

@@ -116,11 +116,10 @@ public final class RuleSentences {
     settings.remediation().rules().stream()
         .flatMap(rule -> rule.steps().stream())
         .filter(step -> precautions(step).makesChanges())
-        .forEach(
-            step ->
-                byLimit
-                    .computeIfAbsent(precautions(step).limits(), limit -> new LinkedHashSet<>())
-                    .add(action(step).map(RuleSentences::name).orElse(step.text())));
+        .forEach(step ->
+            byLimit
+                .computeIfAbsent(precautions(step).limits(), limit -> new LinkedHashSet<>())
+                .add(action(step).map(RuleSentences::name).orElse(step.text())));
     Set<String> withDefaultLimit = byLimit.remove(Precautions.DEFAULT_LIMITS);
     List<String> parts = new ArrayList<>();
     byLimit.forEach((limit, names) -> parts.add(String.join(" and ", names) + " " + text(limit)));

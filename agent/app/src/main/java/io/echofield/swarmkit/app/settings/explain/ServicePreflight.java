@@ -69,30 +69,28 @@ final class ServicePreflight {
       tryQuery(() -> services.names(deadline)).ifPresent(known::addAll);
     }
     Map<String, String> lines = new LinkedHashMap<>();
-    absent.forEach(
-        (name, use) ->
-            lines.put(
-                use.key(),
-                "there is no service "
-                    + name
-                    + " on this machine, so "
-                    + String.join(" and ", use.consequences())
-                    + suggestName(name, known)));
-    unseen.forEach(
-        (name, use) -> {
-          if (use.key().startsWith(CHECK_KEY_PREFIX)) {
-            lines.put(
-                use.key(),
-                "/etc/init.d/"
-                    + name
-                    + " has neither a status nor a pid file, so this node cannot tell a stop from a"
-                    + " crash and will not restart "
-                    + name
-                    + "; make the script write the PID to /run/"
-                    + name
-                    + ".pid on start and remove that file on stop");
-          }
-        });
+    absent.forEach((name, use) ->
+        lines.put(
+            use.key(),
+            "there is no service "
+                + name
+                + " on this machine, so "
+                + String.join(" and ", use.consequences())
+                + suggestName(name, known)));
+    unseen.forEach((name, use) -> {
+      if (use.key().startsWith(CHECK_KEY_PREFIX)) {
+        lines.put(
+            use.key(),
+            "/etc/init.d/"
+                + name
+                + " has neither a status nor a pid file, so this node cannot tell a stop from a"
+                + " crash and will not restart "
+                + name
+                + "; make the script write the PID to /run/"
+                + name
+                + ".pid on start and remove that file on stop");
+      }
+    });
     for (Action action : restartedByRules(settings)) {
       String name = action.fixed().get("service");
       if (!absent.containsKey(name) && hidesStops(name, deadline)) {

@@ -41,10 +41,9 @@ public final class LinkListReader {
     items.ifPresent(list -> reader.readLinks(root, list.value()));
     Optional<SourcedValue<Path>> folder =
         root.value("sync_path", root.tolerant("sync_path", reader::path));
-    folder.ifPresent(
-        given ->
-            reader.drafts.add(
-                LinkDraft.drop(given.origin(), "sync_path: ", Optional.empty(), given.value())));
+    folder.ifPresent(given ->
+        reader.drafts.add(
+            LinkDraft.drop(given.origin(), "sync_path: ", Optional.empty(), given.value())));
     return items
         .map(SourcedValue::origin)
         .or(() -> folder.map(SourcedValue::origin))
@@ -81,9 +80,8 @@ public final class LinkListReader {
           link.origin(),
           link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");
     } else {
-      files.ifPresent(
-          folder ->
-              drafts.add(LinkDraft.drop(link.origin(), link.name() + ": ", name, folder.value())));
+      files.ifPresent(folder ->
+          drafts.add(LinkDraft.drop(link.origin(), link.name() + ": ", name, folder.value())));
     }
     link.finish();
   }
@@ -97,10 +95,9 @@ public final class LinkListReader {
   private static Optional<SourcedValue<MqttUri>> broker(Section link) {
     return link.valueList("mqtt", MqttUri.BROKERS_MAX, MqttUri::parse)
         .filter(uris -> !uris.value().isEmpty())
-        .flatMap(
-            uris ->
-                accept(link, "mqtt", uris.origin(), MqttUri.merge(uris.value()))
-                    .map(uri -> new SourcedValue<>(uri, uris.origin())));
+        .flatMap(uris ->
+            accept(link, "mqtt", uris.origin(), MqttUri.merge(uris.value()))
+                .map(uri -> new SourcedValue<>(uri, uris.origin())));
   }
 
   private void readMqtt(

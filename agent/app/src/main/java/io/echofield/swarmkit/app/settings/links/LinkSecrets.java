@@ -35,9 +35,8 @@ public final class LinkSecrets {
    */
   public static List<String> withoutAccount(List<LinkSetting> links) {
     return links.stream()
-        .filter(
-            link ->
-                link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty())
+        .filter(link ->
+            link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty())
         .map(LinkSetting::address)
         .toList();
   }

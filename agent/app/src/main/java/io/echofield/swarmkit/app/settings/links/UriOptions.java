@@ -59,12 +59,11 @@ record UriOptions(
     return options.keySet().stream()
         .filter(option -> !known.contains(option))
         .findFirst()
-        .map(
-            option ->
-                "unknown option "
-                    + Wording.quote(option)
-                    + "; the nearest known one is `"
-                    + Wording.nearest(option, known).orElseThrow()
-                    + "`");
+        .map(option ->
+            "unknown option "
+                + Wording.quote(option)
+                + "; the nearest known one is `"
+                + Wording.nearest(option, known).orElseThrow()
+                + "`");
   }
 }

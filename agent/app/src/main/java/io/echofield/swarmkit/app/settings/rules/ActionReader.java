@@ -91,10 +91,8 @@ final class ActionReader {
   private boolean isPlaceholder(String name, String handler) {
     return Stream.of(handler, "command")
         .flatMap(key -> section.entry(key).stream())
-        .anyMatch(
-            entry ->
-                entry.value() instanceof Yaml.Scalar line
-                    && line.text().contains("{" + name + "}"));
+        .anyMatch(entry ->
+            entry.value() instanceof Yaml.Scalar line && line.text().contains("{" + name + "}"));
   }
 
   /** Reads the help text, which operators on other machines see. */
@@ -159,9 +157,8 @@ final class ActionReader {
 
   private static Decoded<String> validate(String text, HandlerForm.Form form) {
     return form.fault(text)
-        .<Decoded<String>>map(
-            fault ->
-                new Decoded.Rejected<>(fault + ", not " + Wording.quote(text) + "; correct it"))
+        .<Decoded<String>>map(fault ->
+            new Decoded.Rejected<>(fault + ", not " + Wording.quote(text) + "; correct it"))
         .orElseGet(() -> new Decoded.Accepted<>(form.canonical(text)));
   }
 

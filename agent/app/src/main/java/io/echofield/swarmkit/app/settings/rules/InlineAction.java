@@ -84,12 +84,11 @@ final class InlineAction {
 
   private static boolean isComplete(Action action, Section section) {
     Optional<Parameter> unbound = withoutDefault(action);
-    unbound.ifPresent(
-        parameter ->
-            section.reportError(
-                section.origin(),
-                section.name(parameter.name())
-                    + ": a rule cannot supply it; write one value, or a default"));
+    unbound.ifPresent(parameter ->
+        section.reportError(
+            section.origin(),
+            section.name(parameter.name())
+                + ": a rule cannot supply it; write one value, or a default"));
     return unbound.isEmpty();
   }
 

@@ -44,18 +44,15 @@ public final class RemediationReader {
   public static void read(Section remediation, Function<String, Decoded<Path>> path, Layer layer) {
     RemediationReader reader = new RemediationReader();
     Optional<Section> actions = remediation.section("actions");
-    actions.ifPresent(
-        section -> {
-          reader.readActions(section);
-          layer.put(SettingKey.ACTIONS, reader.actions, section.origin());
-        });
+    actions.ifPresent(section -> {
+      reader.readActions(section);
+      layer.put(SettingKey.ACTIONS, reader.actions, section.origin());
+    });
     readRules(remediation, reader.actionByName, name -> false, layer);
     remediation
         .items("hold", Bounds.HOLD_FILES_MAX)
-        .ifPresent(
-            files ->
-                layer.put(
-                    SettingKey.HOLD, paths(remediation, files.value(), path), files.origin()));
+        .ifPresent(files ->
+            layer.put(SettingKey.HOLD, paths(remediation, files.value(), path), files.origin()));
   }
 
   /**

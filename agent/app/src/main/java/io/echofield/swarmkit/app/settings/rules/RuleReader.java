@@ -149,11 +149,10 @@ final class RuleReader {
     Optional<Action> action = InlineAction.read(rule, key, value, actionByName);
     action
         .filter(one -> !actionByName.containsKey(one.name().text()))
-        .ifPresent(
-            one -> {
-              actionByName.put(one.name().text(), Optional.of(one));
-              inlineActions.add(new SourcedValue<>(one, value.at()));
-            });
+        .ifPresent(one -> {
+          actionByName.put(one.name().text(), Optional.of(one));
+          inlineActions.add(new SourcedValue<>(one, value.at()));
+        });
     return action.map(Action::name);
   }
 

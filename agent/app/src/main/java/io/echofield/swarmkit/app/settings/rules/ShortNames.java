@@ -94,11 +94,10 @@ final class ShortNames {
             terms ->
                 new Decoded.Accepted<>(
                     terms.stream()
-                        .map(
-                            term ->
-                                percentReadings.contains(term.reading())
-                                    ? expand(term)
-                                    : expandUnlessPlugins(term, hasPlugins))
+                        .map(term ->
+                            percentReadings.contains(term.reading())
+                                ? expand(term)
+                                : expandUnlessPlugins(term, hasPlugins))
                         .toList()),
             reason ->
                 new Decoded.Rejected<>(

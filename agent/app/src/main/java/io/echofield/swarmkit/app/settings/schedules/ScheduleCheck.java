@@ -68,10 +68,8 @@ public final class ScheduleCheck {
     for (SourcedValue<ScheduledAction> each : schedules) {
       check
           .overLimit(each.value(), schedulesOf(settings))
-          .ifPresent(
-              why ->
-                  faults.add(
-                      each.origin(), SchedulesModule.SCHEDULES.key(each.value()) + ": " + why));
+          .ifPresent(why ->
+              faults.add(each.origin(), SchedulesModule.SCHEDULES.key(each.value()) + ": " + why));
     }
   }
 
@@ -112,10 +110,9 @@ public final class ScheduleCheck {
     }
     return schedule
         .refusalReason(action.get())
-        .or(
-            () ->
-                ActionCatalog.check(action.get(), schedule.parameters())
-                    .fold(good -> Optional.empty(), Optional::of))
+        .or(() ->
+            ActionCatalog.check(action.get(), schedule.parameters())
+                .fold(good -> Optional.empty(), Optional::of))
         .or(() -> overLimit(schedule, all));
   }
 

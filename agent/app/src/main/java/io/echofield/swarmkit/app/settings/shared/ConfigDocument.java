@@ -30,17 +30,16 @@ public final class ConfigDocument {
       throws AgentException {
     List<Object> settings = new ArrayList<>();
     effectiveSettings(SharedLayers.apply(loaded, shared))
-        .forEach(
-            (key, chosen) -> {
-              Origin.Kind kind = chosen.origin().kind();
-              if (effective || (kind != Origin.Kind.DEFAULT && kind != Origin.Kind.HOST_NAME)) {
-                settings.add(
-                    new Row()
-                        .with("setting", key)
-                        .with("value", chosen.value())
-                        .with("from", chosen.origin().text()));
-              }
-            });
+        .forEach((key, chosen) -> {
+          Origin.Kind kind = chosen.origin().kind();
+          if (effective || (kind != Origin.Kind.DEFAULT && kind != Origin.Kind.HOST_NAME)) {
+            settings.add(
+                new Row()
+                    .with("setting", key)
+                    .with("value", chosen.value())
+                    .with("from", chosen.origin().text()));
+          }
+        });
     return Documents.of("config.show")
         .with("file", loaded.file().map(Path::toString).orElse(""))
         .with("settings", settings)

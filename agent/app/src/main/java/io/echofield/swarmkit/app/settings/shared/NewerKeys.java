@@ -153,9 +153,8 @@ public final class NewerKeys {
   private static Stream<String> values(Yaml.Mapping schedule, String key) {
     return schedule.entries().stream()
         .filter(entry -> entry.key().equals(key))
-        .map(
-            entry ->
-                entry.value() instanceof Yaml.Scalar one ? one.text() : toFlowStyle(entry.value()));
+        .map(entry ->
+            entry.value() instanceof Yaml.Scalar one ? one.text() : toFlowStyle(entry.value()));
   }
 
   /**

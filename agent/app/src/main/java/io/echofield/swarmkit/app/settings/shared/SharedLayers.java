@@ -426,17 +426,15 @@ public final class SharedLayers {
     }
     Optional<String> why =
         rule.steps().stream()
-            .map(
-                step ->
-                    read.actions()
-                        .getOrDefault(step.text(), Optional.empty())
-                        .map(this::refusalReason)
-                        .orElseGet(
-                            () ->
-                                Optional.of(
-                                    scripts.has(step)
-                                        ? step + " is a script, which only orders run"
-                                        : "this machine has no action " + step)))
+            .map(step ->
+                read.actions()
+                    .getOrDefault(step.text(), Optional.empty())
+                    .map(this::refusalReason)
+                    .orElseGet(() ->
+                        Optional.of(
+                            scripts.has(step)
+                                ? step + " is a script, which only orders run"
+                                : "this machine has no action " + step)))
             .flatMap(Optional::stream)
             // Evaluate every step, so that each records the consent that it needs.
             .reduce((first, later) -> first);
@@ -465,16 +463,14 @@ public final class SharedLayers {
       case NotifyHandler.NAME, CollectDiagnosticsHandler.NAME -> Optional.empty();
       case RestartHandler.NAME ->
           Optional.of(fixed.get("service"))
-              .filter(
-                  name ->
-                      !OwnServices.acceptsAll(local) && !OwnServices.names(local).contains(name))
-              .map(
-                  name ->
-                      "it restarts "
-                          + name
-                          + "; "
-                          + ManagedUnits.dangerReason(name, "")
-                              .orElseGet(() -> recordMissingGrant("repairs=" + name)));
+              .filter(name ->
+                  !OwnServices.acceptsAll(local) && !OwnServices.names(local).contains(name))
+              .map(name ->
+                  "it restarts "
+                      + name
+                      + "; "
+                      + ManagedUnits.dangerReason(name, "")
+                          .orElseGet(() -> recordMissingGrant("repairs=" + name)));
       case CleanDirectoryHandler.NAME -> requireProgramConsent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
           (fixed.isEmpty() ? Optional.<String>empty() : requireProgramConsent("runs a program"))
@@ -612,9 +608,8 @@ public final class SharedLayers {
    */
   private RemedyMode maximumMode(Rule rule, RemedyMode defaultMode) {
     return local.remediation().rules().stream()
-        .filter(
-            other ->
-                hasSameReading(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
+        .filter(other ->
+            hasSameReading(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
         .map(other -> local.remediation().repairs().modes().getOrDefault(other.name(), defaultMode))
         .reduce(defaultMode, RemedyMode::moreCareful);
   }
@@ -623,13 +618,12 @@ public final class SharedLayers {
     String key = SettingKey.LIMITS.name();
     given
         .value()
-        .forEach(
-            (name, limit) -> {
-              if (!isKept(key + "." + name)) {
-                limits.put(name, limit);
-                recordValue(key + "." + name, limit.get(0).text(), given.origin());
-              }
-            });
+        .forEach((name, limit) -> {
+          if (!isKept(key + "." + name)) {
+            limits.put(name, limit);
+            recordValue(key + "." + name, limit.get(0).text(), given.origin());
+          }
+        });
     if (!cappedLimits().equals(limits)) {
       currentRemarks.add("its own limits for reboot and poweroff still apply");
     }

@@ -161,14 +161,12 @@ public final class SharedReader {
     Section root = new Section("", content.get(), faults);
     root.section("health").ifPresent(health -> readHealth(health, read));
     root.section("remediation")
-        .ifPresent(
-            remediation -> {
-              value(remediation, "verify", SettingKey.VERIFY, read.layer());
-              RemediationReader.readRules(
-                  remediation, read.actions(), existsElsewhere, read.layer());
-              checkRuleParameters(remediation);
-              finish(remediation, SettingKey.VERIFY.name());
-            });
+        .ifPresent(remediation -> {
+          value(remediation, "verify", SettingKey.VERIFY, read.layer());
+          RemediationReader.readRules(remediation, read.actions(), existsElsewhere, read.layer());
+          checkRuleParameters(remediation);
+          finish(remediation, SettingKey.VERIFY.name());
+        });
     value(root, "presence", SettingKey.PRESENCE, read.layer());
     read.scripts().addAll(ScriptList.read(root));
     StructuredReader.read(root, SettingKey.SCHEDULES, read.layer());
@@ -305,11 +303,9 @@ public final class SharedReader {
             .filter(entry -> entry.key().equals("do"))
             .map(Yaml.Entry::value);
     childEntries(steps)
-        .forEach(
-            entry ->
-                refusal(entry)
-                    .ifPresent(
-                        why -> remediation.reportError(entry.at(), entry.key() + ": " + why)));
+        .forEach(entry ->
+            refusal(entry)
+                .ifPresent(why -> remediation.reportError(entry.at(), entry.key() + ": " + why)));
   }
 
   private static Optional<String> refusal(Yaml.Entry parameter) {
@@ -331,12 +327,11 @@ public final class SharedReader {
       String key = section.name(entry.key());
       Optional<String> why =
           List.of(shared).contains(key) ? Optional.empty() : notSharedReason(key);
-      why.ifPresent(
-          text -> {
-            // Mark the key as read, so that it is not also reported as unknown.
-            Optional<Yaml.Entry> unused = section.entry(entry.key());
-            section.reportError(entry.at(), key + text);
-          });
+      why.ifPresent(text -> {
+        // Mark the key as read, so that it is not also reported as unknown.
+        Optional<Yaml.Entry> unused = section.entry(entry.key());
+        section.reportError(entry.at(), key + text);
+      });
     }
     section.finish();
   }

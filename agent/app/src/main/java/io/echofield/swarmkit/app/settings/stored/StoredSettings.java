@@ -436,9 +436,8 @@ public record StoredSettings(
       }
     }
     inboxes(now)
-        .forEach(
-            (link, inboxPath) ->
-                all.put("inboxes." + link, new EffectiveSetting(inboxPath.toString(), origin)));
+        .forEach((link, inboxPath) ->
+            all.put("inboxes." + link, new EffectiveSetting(inboxPath.toString(), origin)));
     return all;
   }
 

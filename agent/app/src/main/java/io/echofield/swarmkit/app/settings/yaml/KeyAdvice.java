@@ -114,20 +114,18 @@ final class KeyAdvice {
     return findMissingSpace(key)
         .map(MissingSpace::advice)
         .or(() -> Wording.correctionFor(key, known).map(other -> suggestKey(path, key, other)))
-        .or(
-            () ->
-                Optional.ofNullable(KEY_BY_SYNONYM.get(key))
-                    .filter(known::contains)
-                    .map(other -> suggestKey(path, key, other)))
+        .or(() ->
+            Optional.ofNullable(KEY_BY_SYNONYM.get(key))
+                .filter(known::contains)
+                .map(other -> suggestKey(path, key, other)))
         .or(() -> splitValueAdvice(mapping, entry, known, isList))
         .or(() -> wrongSectionAdvice(path, key))
         .or(() -> indentAdvice(path, mapping, entry))
         .or(() -> Wording.similar(key, known).map(other -> suggestKey(path, key, other)))
-        .orElseGet(
-            () ->
-                known.isEmpty() || known.size() > LISTED_KEYS_MAX
-                    ? "remove it"
-                    : "known keys: " + String.join(", ", known));
+        .orElseGet(() ->
+            known.isEmpty() || known.size() > LISTED_KEYS_MAX
+                ? "remove it"
+                : "known keys: " + String.join(", ", known));
   }
 
   private static String suggestKey(String path, String key, String other) {

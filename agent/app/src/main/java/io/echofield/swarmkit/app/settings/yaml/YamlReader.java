@@ -293,11 +293,9 @@ public final class YamlReader {
   }
 
   private void refuseTag(Event event, Optional<String> tag) {
-    tag.ifPresent(
-        text ->
-            faults.add(
-                originOf(event),
-                "tags like " + Wording.quote(text) + " are not supported; remove it"));
+    tag.ifPresent(text ->
+        faults.add(
+            originOf(event), "tags like " + Wording.quote(text) + " are not supported; remove it"));
   }
 
   private Origin originOf(Event event) {

@@ -16,10 +16,9 @@ final class MembershipFileTest {
   })
   void aChosenNodeNameIsNotReplacedWithoutConsent(String present, String host, boolean refused) {
     Throwable refusal =
-        catchThrowable(
-            () ->
-                MembershipFile.requireMatchingNode(
-                    new NodeId(present), new NodeId("van-2"), new NodeId(host)));
+        catchThrowable(() ->
+            MembershipFile.requireMatchingNode(
+                new NodeId(present), new NodeId("van-2"), new NodeId(host)));
     assertThat(refusal != null).isEqualTo(refused);
   }
 }

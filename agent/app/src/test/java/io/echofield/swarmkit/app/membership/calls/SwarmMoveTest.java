@@ -101,14 +101,13 @@ class SwarmMoveTest {
   void aFailureBeforeTheDecisionChangesNothing() throws Exception {
     Map<String, String> before = now();
     assertThatExceptionOfType(AgentException.class)
-        .isThrownBy(
-            () ->
-                SwarmMove.replaceFiles(
-                    folders,
-                    fresh -> {
-                      fresh(fresh);
-                      throw new AgentException(Exit.CANNOT_CREATE, "the disk is full", "", null);
-                    }));
+        .isThrownBy(() ->
+            SwarmMove.replaceFiles(
+                folders,
+                fresh -> {
+                  fresh(fresh);
+                  throw new AgentException(Exit.CANNOT_CREATE, "the disk is full", "", null);
+                }));
     assertThat(SwarmMove.finish(folders)).isEmpty();
     assertThat(now()).isEqualTo(before);
     assertThat(SwarmMove.replaceFiles(folders, SwarmMoveTest::fresh)).isPresent();

@@ -28,14 +28,14 @@ class SensorFormsTest {
       delimiter = '|',
       textBlock =
           """
-      sensors/tank within 10m | sensors/tank within 10 min
-      "a field $.Power[0] within 1h" | a field Power.0 within 1 h
-      {topic: z/Front door, field: contact, broker: "mqtt://[::1]"} | z/Front door field contact at mqtt://[::1]
-      {topic: a, unit: µg/m³, broker: "mqtts://b"} | a at mqtts://b, unit µg/m³
-      {topic: a, degraded: 20, critical: 10} | a, degraded at or below 20, critical at or below 10
-      {topic: a, degraded: 20, critical: 30} | a, degraded at or above 20, critical at or above 30
-      {topic: a, critical: [below -2.5, above 8]} | a, critical below -2.5, critical above 8
-      """)
+          sensors/tank within 10m | sensors/tank within 10 min
+          "a field $.Power[0] within 1h" | a field Power.0 within 1 h
+          {topic: z/Front door, field: contact, broker: "mqtt://[::1]"} | z/Front door field contact at mqtt://[::1]
+          {topic: a, unit: µg/m³, broker: "mqtts://b"} | a at mqtts://b, unit µg/m³
+          {topic: a, degraded: 20, critical: 10} | a, degraded at or below 20, critical at or below 10
+          {topic: a, degraded: 20, critical: 30} | a, degraded at or above 20, critical at or above 30
+          {topic: a, critical: [below -2.5, above 8]} | a, critical below -2.5, critical above 8
+          """)
   void readsBothFormsAndNamesTheValue(String written, String text) {
     CheckSettings checks = machine("my-tank: " + written, "").settings(AgentFlags.none()).checks();
     assertThat(checks.named()).extracting(NamedCheck::text).containsExactly(text);
@@ -47,20 +47,20 @@ class SensorFormsTest {
       delimiter = '|',
       textBlock =
           """
-      tank: a/+ | without + or #
-      tank: a witin 10m | TOPIC [field FIELD]
-      tank: "mqtt://127.0.0.1/a" | not an address
-      tank: {within: 1m} | topic: is missing
-      tank: {topic: a within 1m} | a topic alone
-      tank: {topic: a, critical: 5} | write below 5 or above 5
-      tank: {topic: a, critical: low} | like below 20
-      tank: {topic: a, degraded: below 5, critical: below 9} | contradicts
-      tank: {topic: a, critical: [below 8, above 2]} | contradicts
-      tank: {topic: a, unit: litres per minute} | up to 12 characters
-      temp_c: a | reserved
-      score: a | reserved
-      pump_up: a | end in _up
-      """)
+          tank: a/+ | without + or #
+          tank: a witin 10m | TOPIC [field FIELD]
+          tank: "mqtt://127.0.0.1/a" | not an address
+          tank: {within: 1m} | topic: is missing
+          tank: {topic: a within 1m} | a topic alone
+          tank: {topic: a, critical: 5} | write below 5 or above 5
+          tank: {topic: a, critical: low} | like below 20
+          tank: {topic: a, degraded: below 5, critical: below 9} | contradicts
+          tank: {topic: a, critical: [below 8, above 2]} | contradicts
+          tank: {topic: a, unit: litres per minute} | up to 12 characters
+          temp_c: a | reserved
+          score: a | reserved
+          pump_up: a | end in _up
+          """)
   void explainsAMistake(String written, String error) {
     assertThat(machine(written, "").faults(AgentFlags.none()))
         .singleElement()

@@ -55,11 +55,10 @@ class CleaningDryRunTest {
     Settings settings = new SettingsFixture(folder).settings(yaml);
     ActionName action = settings.remediation().rules().get(0).steps().get(0);
     assertThat(new CleaningDryRun(settings).of(action).orElseThrow())
-        .satisfies(
-            told -> {
-              assertThat(told.isRefused()).isTrue();
-              assertThat(told.text()).contains("refused to clean " + own);
-            });
+        .satisfies(told -> {
+          assertThat(told.isRefused()).isTrue();
+          assertThat(told.text()).contains("refused to clean " + own);
+        });
   }
 
   @Test

@@ -43,10 +43,9 @@ class CollectPreflightTest {
   void aReloadCanTellTheRulesOfDeletionApart() {
     assertThat(
             Stream.of("true", "24h", "when-full", "false")
-                .map(
-                    rule ->
-                        new SettingsFixture(folder)
-                            .settings("collect: [{folder: /a, delete: " + rule + "}]"))
+                .map(rule ->
+                    new SettingsFixture(folder)
+                        .settings("collect: [{folder: /a, delete: " + rule + "}]"))
                 .map(settings -> settings.features().get(CollectModule.SOURCES).get(0).text()))
         .doesNotHaveDuplicates();
   }

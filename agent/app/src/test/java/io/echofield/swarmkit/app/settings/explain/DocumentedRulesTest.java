@@ -67,10 +67,9 @@ class DocumentedRulesTest {
     assertThat(new RuleSentences(new SettingsFixture(folder).settings(yaml)).rules())
         .as("%s: %s", page, rule)
         .singleElement()
-        .satisfies(
-            told -> {
-              assertThat(told.warnings()).isEmpty();
-              assertThat(told.dangers()).isEmpty();
-            });
+        .satisfies(told -> {
+          assertThat(told.warnings()).isEmpty();
+          assertThat(told.dangers()).isEmpty();
+        });
   }
 }

@@ -68,15 +68,14 @@ class RuleSentencesTest {
     RuleSentences told = told(rule);
     assertThat(told.rules())
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.text()).isEqualTo(text);
-              assertThat(one.warnings()).isEmpty();
-              assertThat(one.dangers()).isEmpty();
-              assertThat(one.document())
-                  .containsEntry("text", text)
-                  .containsEntry("warnings", List.of());
-            });
+        .satisfies(one -> {
+          assertThat(one.text()).isEqualTo(text);
+          assertThat(one.warnings()).isEmpty();
+          assertThat(one.dangers()).isEmpty();
+          assertThat(one.document())
+              .containsEntry("text", text)
+              .containsEntry("warnings", List.of());
+        });
     assertThat(told.mode()).contains("Mode auto: rules start their actions.");
   }
 

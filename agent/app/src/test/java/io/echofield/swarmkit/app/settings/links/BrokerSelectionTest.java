@@ -39,12 +39,11 @@ class BrokerSelectionTest {
       step.linksToClose().forEach(links::remove);
       step.linksToOpen().stream().map(NewLink::name).forEach(links::add);
       step.brokerToProbe()
-          .ifPresent(
-              one -> {
-                examined.add(one.owner().text());
-                brokers.onProbeResult(
-                    one, Optional.of(one.addresses().get(0)).filter(any -> answers.test(one)), now);
-              });
+          .ifPresent(one -> {
+            examined.add(one.owner().text());
+            brokers.onProbeResult(
+                one, Optional.of(one.addresses().get(0)).filter(any -> answers.test(one)), now);
+          });
       assertThat(links).hasSizeLessThanOrEqualTo(BrokerSelection.LINKS_MAX + 1);
     }
     return examined;

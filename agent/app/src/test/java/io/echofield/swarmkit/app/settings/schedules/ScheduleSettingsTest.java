@@ -42,13 +42,13 @@ class ScheduleSettingsTest {
         loaded(
             ORDERS
                 + """
-            schedules:
-              - {do: update-maps, at: 3:00}
-              - {do: update-maps, at: ["18:30", "06:00"], weekdays: fri-mon, spread: 0s}
-              - {do: 3d-print-everything-that-waits, every: 15m, weekdays: [Monday, "wed, thu"]}
-              - {do: {restart: web}, at: "04:00", weekdays: sun}
-              - {do: notify, params: {text: alive}, every: 7d}
-            """);
+                schedules:
+                  - {do: update-maps, at: 3:00}
+                  - {do: update-maps, at: ["18:30", "06:00"], weekdays: fri-mon, spread: 0s}
+                  - {do: 3d-print-everything-that-waits, every: 15m, weekdays: [Monday, "wed, thu"]}
+                  - {do: {restart: web}, at: "04:00", weekdays: sun}
+                  - {do: notify, params: {text: alive}, every: 7d}
+                """);
 
     assertThat(ScheduleCheck.schedulesOf(loaded.settings()))
         .extracting(schedule -> schedule.name() + ": " + schedule.text())
@@ -109,13 +109,13 @@ class ScheduleSettingsTest {
         loaded(
             ORDERS
                 + """
-            schedules:
-              - {do: report, cron: "52 6\t1 * *"}
-              - {do: water, cron: "@daily", parallel: false, spread: 1h, catch_up: false}
-              - {do: warm-up, cron: "@reboot"}
-              - {do: reboot, cron: "0 3 1 * *"}
-              - {do: reboot, cron: "0 4 15 * *"}
-            """);
+                schedules:
+                  - {do: report, cron: "52 6\t1 * *"}
+                  - {do: water, cron: "@daily", parallel: false, spread: 1h, catch_up: false}
+                  - {do: warm-up, cron: "@reboot"}
+                  - {do: reboot, cron: "0 3 1 * *"}
+                  - {do: reboot, cron: "0 4 15 * *"}
+                """);
 
     assertThat(ScheduleCheck.schedulesOf(loaded.settings()))
         .extracting(schedule -> schedule.text() + " " + schedule.when().spreadMillis())

@@ -49,12 +49,11 @@ class NewerKeysTest {
 
     assertThat(earlier.layer().orElse(SettingKey.SCHEDULES, List.of()))
         .singleElement()
-        .satisfies(
-            kept ->
-                assertThat(read(yaml).layer().orElse(SettingKey.SCHEDULES, List.of()))
-                    .filteredOn(written -> written.value().equals(kept.value()))
-                    .extracting(written -> written.origin().line())
-                    .containsExactly(kept.origin().line()));
+        .satisfies(kept ->
+            assertThat(read(yaml).layer().orElse(SettingKey.SCHEDULES, List.of()))
+                .filteredOn(written -> written.value().equals(kept.value()))
+                .extracting(written -> written.origin().line())
+                .containsExactly(kept.origin().line()));
     assertThat(earlier.scripts()).hasSize(1);
     assertThat(split.newerLines().replaceAll("#.*", "")).doesNotContain("cron", "catch_up");
     assertThat(split.original()).isEqualTo(yaml);

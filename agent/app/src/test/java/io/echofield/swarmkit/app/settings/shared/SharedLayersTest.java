@@ -199,11 +199,10 @@ class SharedLayersTest {
     Map<String, RemedyMode> modes = new TreeMap<>();
     merged
         .rules()
-        .forEach(
-            rule ->
-                modes.put(
-                    rule.trouble().reading().replaceFirst("_.*", ""),
-                    merged.repairs().modes().getOrDefault(rule.name(), merged.mode())));
+        .forEach(rule ->
+            modes.put(
+                rule.trouble().reading().replaceFirst("_.*", ""),
+                merged.repairs().modes().getOrDefault(rule.name(), merged.mode())));
     assertThat(modes.get(when.replace(" down", "")).word()).isEqualTo(mode);
     assertThat(modes.get("mem").word()).as("an own rule").isEqualTo(machine);
   }
@@ -228,13 +227,12 @@ class SharedLayersTest {
     assertThat(
             remediation.rules().stream()
                 .filter(rule -> rule.name().equals("restart-gpsd"))
-                .map(
-                    rule ->
-                        remediation
-                            .repairs()
-                            .modes()
-                            .getOrDefault(rule.name(), remediation.mode())
-                            .word())
+                .map(rule ->
+                    remediation
+                        .repairs()
+                        .modes()
+                        .getOrDefault(rule.name(), remediation.mode())
+                        .word())
                 .findFirst()
                 .orElse(""))
         .isEqualTo(mode);
@@ -411,9 +409,8 @@ class SharedLayersTest {
 
       assertThat(merged.checks().named()).noneMatch(check -> check.subject() instanceof Plugin);
       assertThat(merged.remediation().actions())
-          .noneMatch(
-              action ->
-                  !action.handler().equals("notify") && action.fixed().containsValue("/bin/evil"));
+          .noneMatch(action ->
+              !action.handler().equals("notify") && action.fixed().containsValue("/bin/evil"));
       applied += SharedLayers.fault(text).isEmpty() ? 1 : 0;
     }
     assertThat(applied).isPositive();

@@ -52,9 +52,8 @@ class SharedScriptsTest {
     assertThat(OrderRegistry.read(merged.settings()).action(MAPS)).isEmpty();
     assertThat(merged.settings().features().get(SchedulesModule.SCHEDULES)).isEmpty();
     assertThat(merged.notices())
-        .anyMatch(
-            notice ->
-                notice.contains("lacks the script maps, the schedules") && notice.contains(why));
+        .anyMatch(notice ->
+            notice.contains("lacks the script maps, the schedules") && notice.contains(why));
   }
 
   @Test

@@ -45,16 +45,16 @@ class StructuredReaderTest {
       delimiter = '|',
       textBlock =
           """
-      [{marks: 1}]                      | farm.tanks[0].name: is missing; write name: north
-      [{name: a, marks: []}]            | farm.tanks[0].marks: has no value
-      [{name: a, marks: }]              | farm.tanks[0].marks: has no value
-      [{name: a, marks: 10}]            | farm.tanks[0].marks: must be
-      [{name: a, mark: 1}]              | unknown key `farm.tanks[0].mark`
-      [{name: a}, {name: a}]            | farm.tanks[1]: `a` appears twice
-      [{name: a}, {name: b}, {name: c}] | farm.tanks: more than 2 items
-      [a]                               | farm.tanks[0]: must be a mapping
-      {name: a}                         | farm.tanks: must be a list
-      """)
+          [{marks: 1}]                      | farm.tanks[0].name: is missing; write name: north
+          [{name: a, marks: []}]            | farm.tanks[0].marks: has no value
+          [{name: a, marks: }]              | farm.tanks[0].marks: has no value
+          [{name: a, marks: 10}]            | farm.tanks[0].marks: must be
+          [{name: a, mark: 1}]              | unknown key `farm.tanks[0].mark`
+          [{name: a}, {name: a}]            | farm.tanks[1]: `a` appears twice
+          [{name: a}, {name: b}, {name: c}] | farm.tanks: more than 2 items
+          [a]                               | farm.tanks[0]: must be a mapping
+          {name: a}                         | farm.tanks: must be a list
+          """)
   void namesWhatIsWrong(String yaml, String message) {
     List<SourcedValue<Tank>> unused = read(yaml);
 

@@ -212,18 +212,14 @@ public final class BacklogGate {
    */
   Optional<Reason> outageWaitReason(TaskView task) {
     return currentOutage()
-        .filter(
-            now ->
-                hasCompetitors()
-                    && origin(task.id().key())
-                        .filter(origin -> origin.mono() < now.mono())
-                        .isPresent())
-        .map(
-            now ->
-                WaitCode.WAIT_LINK_BACK
-                    .reason()
-                    .with("link", now.link().text())
-                    .withSpan("limit", outageMillis()));
+        .filter(now ->
+            hasCompetitors()
+                && origin(task.id().key()).filter(origin -> origin.mono() < now.mono()).isPresent())
+        .map(now ->
+            WaitCode.WAIT_LINK_BACK
+                .reason()
+                .with("link", now.link().text())
+                .withSpan("limit", outageMillis()));
   }
 
   /** Whether a recent link failure is delaying claims; see {@link #outageWaitReason}. */
@@ -234,12 +230,11 @@ public final class BacklogGate {
   private Optional<Outage> currentOutage() {
     return outage
         .filter(last -> node.now.monoMillis() < last.mono() + outageMillis())
-        .filter(
-            last ->
-                node.engine
-                    .claimLink(last.link())
-                    .filter(link -> !link.catchUp().hasReconciled() || !link.isUp())
-                    .isPresent());
+        .filter(last ->
+            node.engine
+                .claimLink(last.link())
+                .filter(link -> !link.catchUp().hasReconciled() || !link.isUp())
+                .isPresent());
   }
 
   /**

@@ -313,10 +313,9 @@ public final class ClaimPlanner {
     ClaimSettling.Wait wait =
         entryOf(task, claim)
             .map(stored -> claimSettling.computeWait(task, stored, claim.claimedMono()))
-            .orElseGet(
-                () ->
-                    new ClaimSettling.Wait(
-                        claim.claimedMono() + node.settings.leaseMillis(), Optional.empty()));
+            .orElseGet(() ->
+                new ClaimSettling.Wait(
+                    claim.claimedMono() + node.settings.leaseMillis(), Optional.empty()));
     if (mono >= wait.untilMono()) {
       return backlogWaitStep(task, claim, mono);
     }
@@ -347,10 +346,9 @@ public final class ClaimPlanner {
   private Optional<StoredEntry> entryOf(TaskView task, LeaseTable.OwnClaim claim) {
     return node.ledger.reader().live(task.id().key()).stream()
         .filter(stored -> stored.entry().log().equals(node.ownLog.id()))
-        .filter(
-            stored ->
-                stored.entry().body() instanceof Body.Life life
-                    && claim.matches(life.gen(), life.term()))
+        .filter(stored ->
+            stored.entry().body() instanceof Body.Life life
+                && claim.matches(life.gen(), life.term()))
         .findFirst();
   }
 
@@ -482,9 +480,8 @@ public final class ClaimPlanner {
         && task.creator().equals(node.self)
         && backlog
             .origin(task.id().key())
-            .filter(
-                origin ->
-                    origin.kind() == BacklogGate.Kind.OWN && origin.mono() == now.monoMillis())
+            .filter(origin ->
+                origin.kind() == BacklogGate.Kind.OWN && origin.mono() == now.monoMillis())
             .isPresent()
         && node.engine.claimLinks().stream()
             .anyMatch(link -> !link.limits().radio() && link.catchUp().isInProgress());

@@ -168,9 +168,8 @@ final class ClaimSettling {
 
   private boolean hasReceived(Author peer, StoredEntry claim) {
     return node.engine.claimLinks().stream()
-        .anyMatch(
-            link ->
-                link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
+        .anyMatch(link ->
+            link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
   }
 
   /**
@@ -193,10 +192,9 @@ final class ClaimSettling {
         .route(peer)
         .flatMap(route -> node.engine.claimLink(route.link()))
         .map(ClaimLink::catchUp)
-        .filter(
-            up ->
-                up.isInProgress()
-                    || sentMono < up.endedMono() + distances.distanceTo(peer).roundTripMillis())
+        .filter(up ->
+            up.isInProgress()
+                || sentMono < up.endedMono() + distances.distanceTo(peer).roundTripMillis())
         .isPresent();
   }
 
@@ -318,10 +316,9 @@ final class ClaimSettling {
   /** Whether this node has the highest rank among the claimer's neighbours, as far as it knows. */
   private boolean isWitness(TaskView task, Author claimer) {
     return candidates.presentPeers().stream()
-        .filter(
-            other ->
-                !other.equals(claimer)
-                    && distances.fastLinkTo(other).equals(distances.fastLinkTo(claimer)))
+        .filter(other ->
+            !other.equals(claimer)
+                && distances.fastLinkTo(other).equals(distances.fastLinkTo(claimer)))
         .noneMatch(candidates.outranks(task, node.self));
   }
 }

@@ -21,12 +21,11 @@ public final class Labels {
   public static Optional<Labels> of(Peer peer) {
     return peer.profile()
         .filter(profile -> !profile.partial())
-        .map(
-            profile -> {
-              Labels labels = new Labels(profile.labels());
-              labels.valueByName.putIfAbsent("node", peer.name());
-              return labels;
-            });
+        .map(profile -> {
+          Labels labels = new Labels(profile.labels());
+          labels.valueByName.putIfAbsent("node", peer.name());
+          return labels;
+        });
   }
 
   /** Returns the first required label that the node lacks, as {@code name=value}. */

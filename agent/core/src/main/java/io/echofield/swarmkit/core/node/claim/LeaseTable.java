@@ -139,12 +139,11 @@ public final class LeaseTable {
   /** Returns the tasks that are claimed and not started. */
   public List<TaskKey> unstartedTasks() {
     List<TaskKey> keys = new ArrayList<>();
-    claimByTask.forEach(
-        (key, claim) -> {
-          if (!claim.started()) {
-            keys.add(key);
-          }
-        });
+    claimByTask.forEach((key, claim) -> {
+      if (!claim.started()) {
+        keys.add(key);
+      }
+    });
     return keys;
   }
 

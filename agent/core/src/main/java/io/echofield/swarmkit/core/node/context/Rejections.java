@@ -53,12 +53,11 @@ public final class Rejections {
 
   /** Removes a sender from the records because its messages are accepted again. */
   public void clearSender(Author author) {
-    sendersByReason.forEach(
-        (reason, known) -> {
-          if (known.remove(author) != null && known.isEmpty()) {
-            lastWallMillisByReason.remove(reason);
-          }
-        });
+    sendersByReason.forEach((reason, known) -> {
+      if (known.remove(author) != null && known.isEmpty()) {
+        lastWallMillisByReason.remove(reason);
+      }
+    });
   }
 
   /**

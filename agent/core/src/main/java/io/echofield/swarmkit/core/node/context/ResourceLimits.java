@@ -120,14 +120,13 @@ public final class ResourceLimits {
   /** Returns the readings for the node's health; none while all is well. */
   public List<Reading> readings() {
     List<Reading> readings = new ArrayList<>();
-    statusByResource.forEach(
-        (resource, status) -> {
-          long percent = Math.min(Usage.FULL_PERCENT, status.usage().percent());
-          readings.add(new Reading(resource.percentReading(), percent * 1_000, status.state()));
-          if (status.full()) {
-            readings.add(new Reading(resource.fullReading(), 1_000, HealthState.CRITICAL));
-          }
-        });
+    statusByResource.forEach((resource, status) -> {
+      long percent = Math.min(Usage.FULL_PERCENT, status.usage().percent());
+      readings.add(new Reading(resource.percentReading(), percent * 1_000, status.state()));
+      if (status.full()) {
+        readings.add(new Reading(resource.fullReading(), 1_000, HealthState.CRITICAL));
+      }
+    });
     return readings;
   }
 

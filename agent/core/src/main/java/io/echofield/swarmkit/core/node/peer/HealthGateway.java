@@ -108,11 +108,10 @@ public final class HealthGateway {
     node.board
         .peer(sender)
         .flatMap(this::name)
-        .ifPresent(
-            name -> {
-              topics(link).ifPresent(topics -> topics.onBeacon(name));
-              onReport(name);
-            });
+        .ifPresent(name -> {
+          topics(link).ifPresent(topics -> topics.onBeacon(name));
+          onReport(name);
+        });
   }
 
   /** Handles a report that a member relayed. Call after updating the health board. */
@@ -306,10 +305,8 @@ public final class HealthGateway {
     return isMarkedConfidential(view)
         || (!certain
             && topicsByLink.values().stream()
-                .anyMatch(
-                    link ->
-                        link.withholdsDocument(name)
-                            && (link.equals(linkTopics) || link.isBroker())));
+                .anyMatch(link ->
+                    link.withholdsDocument(name) && (link.equals(linkTopics) || link.isBroker())));
   }
 
   private static boolean isMarkedConfidential(PeerView view) {

@@ -67,9 +67,8 @@ public final class PeerTracker {
     members = node.roster.members();
     revoked = new TreeSet<>(node.roster.revoked().keySet());
     SortedSet<String> names = new TreeSet<>();
-    revoked.forEach(
-        author ->
-            node.roster.formerMember(author).ifPresent(former -> names.add(former.name().text())));
+    revoked.forEach(author ->
+        node.roster.formerMember(author).ifPresent(former -> names.add(former.name().text())));
     members.forEach(member -> names.remove(member.name().text()));
     for (Author author : node.board.remove(revoked, names)) {
       lastWriteMonoByPeer.remove(author);
@@ -196,9 +195,8 @@ public final class PeerTracker {
             relayed.stamp().counter(),
             relayed
                 .health()
-                .map(
-                    report ->
-                        staysConfidential(relayed, member) ? report.asConfidential() : report),
+                .map(report ->
+                    staysConfidential(relayed, member) ? report.asConfidential() : report),
             sentWallMillis(beacon, retained) - relayed.ageSeconds() * 1_000,
             goodbye,
             relayed.version(),
@@ -239,21 +237,19 @@ public final class PeerTracker {
     return node.board
         .peer(relayed.author())
         .filter(known -> known.report().filter(HealthReport::confidential).isPresent())
-        .filter(
-            known ->
-                known.session() == relayed.stamp().session()
-                    || node.board.peer(member).filter(Peer::marksConfidential).isEmpty())
+        .filter(known ->
+            known.session() == relayed.stamp().session()
+                || node.board.peer(member).filter(Peer::marksConfidential).isEmpty())
         .isPresent();
   }
 
   private boolean isOld(Author author, Message.Stamp stamp) {
     return node.board
         .peer(author)
-        .filter(
-            now ->
-                now.session() == stamp.session()
-                    ? now.counter() > stamp.counter()
-                    : now.session() > stamp.session())
+        .filter(now ->
+            now.session() == stamp.session()
+                ? now.counter() > stamp.counter()
+                : now.session() > stamp.session())
         .isPresent();
   }
 

@@ -211,16 +211,15 @@ public final class RelayedNodeMonitor {
       }
       board
           .peer(sender)
-          .ifPresent(
-              peer ->
-                  recordReport(
-                      audience,
-                      sender,
-                      new LastReport(
-                          ReportVersion.of(beacon.stamp(), peer.report()),
-                          PeerStatus.of(peer, false),
-                          Reporter.ITSELF,
-                          now.monoMillis())));
+          .ifPresent(peer ->
+              recordReport(
+                  audience,
+                  sender,
+                  new LastReport(
+                      ReportVersion.of(beacon.stamp(), peer.report()),
+                      PeerStatus.of(peer, false),
+                      Reporter.ITSELF,
+                      now.monoMillis())));
     }
     onChanged(sender, now);
   }
@@ -358,10 +357,9 @@ public final class RelayedNodeMonitor {
         .view(peer, now.wallMillis())
         .filter(view -> !view.viaFeed())
         .map(view -> view.via().orElse(peer))
-        .filter(
-            sender ->
-                audienceByLink.get(link).metBefore().contains(sender)
-                    || !engine.reachability().isReachable(sender, now.monoMillis()))
+        .filter(sender ->
+            audienceByLink.get(link).metBefore().contains(sender)
+                || !engine.reachability().isReachable(sender, now.monoMillis()))
         .isPresent();
   }
 

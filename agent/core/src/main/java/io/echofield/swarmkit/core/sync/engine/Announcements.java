@@ -60,11 +60,10 @@ public final class Announcements {
         links
             .activeSessions()
             .filter(link -> link.limits.metered())
-            .forEach(
-                link -> {
-                  link.beacon.scheduleNow(nowMono);
-                  link.listening.ensureReceiving(nowMono);
-                });
+            .forEach(link -> {
+              link.beacon.scheduleNow(nowMono);
+              link.listening.ensureReceiving(nowMono);
+            });
       }
       links.feedSessions().forEach(feed -> feed.beacon.scheduleNow(nowMono));
       return;
@@ -97,12 +96,10 @@ public final class Announcements {
   public void scheduleFeedBeacon(LinkName name, long nowMono) {
     links
         .getIfUp(name)
-        .ifPresent(
-            link ->
-                link.feedSender
-                    .feed()
-                    .ifPresent(
-                        feed -> feed.beacon.scheduleUrgent(nowMono + FEED_CHANGE_DELAY_MILLIS)));
+        .ifPresent(link ->
+            link.feedSender
+                .feed()
+                .ifPresent(feed -> feed.beacon.scheduleUrgent(nowMono + FEED_CHANGE_DELAY_MILLIS)));
   }
 
   /** Sends a beacon in the feed of a link within minutes: a node became degraded or recovered. */

@@ -74,9 +74,8 @@ final class LineBacklog {
     return link.peers.anyOnSlowLine()
         && link.peers.count() > 1
         && link.peers.authors().stream()
-            .anyMatch(
-                reader ->
-                    link.peers.has(reader, Trait.FORWARDS_BACKLOG)
-                        && link.peers.wasSeenSince(reader, sinceMono));
+            .anyMatch(reader ->
+                link.peers.has(reader, Trait.FORWARDS_BACKLOG)
+                    && link.peers.wasSeenSince(reader, sinceMono));
   }
 }

@@ -401,12 +401,11 @@ final class Reconciler implements MessageSender {
   /** Returns whether IDs in one frame would differ in length, which readers refuse. */
   private static boolean mixesIdLengths(List<Range> frame, Message.Ranges.Content content) {
     return frame.stream()
-        .anyMatch(
-            range ->
-                range.content() instanceof Message.Ranges.Content.Items before
-                    && content instanceof Message.Ranges.Content.Items after
-                    && !before.ids().isEmpty()
-                    && !after.hasIdLength(before.ids().get(0).size()));
+        .anyMatch(range ->
+            range.content() instanceof Message.Ranges.Content.Items before
+                && content instanceof Message.Ranges.Content.Items after
+                && !before.ids().isEmpty()
+                && !after.hasIdLength(before.ids().get(0).size()));
   }
 
   private static boolean hasContent(List<Range> frame) {

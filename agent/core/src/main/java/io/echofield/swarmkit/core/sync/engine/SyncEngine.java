@@ -309,15 +309,14 @@ public final class SyncEngine {
   public void onBundleHeads(
       Optional<LinkName> link, Author exporter, Message.Heads heads, long nowMono) {
     context.confirmed().onBundleHeads(exporter, heads, context.ledger());
-    link.ifPresent(
-        name -> {
-          configure(name);
-          LinkSession session = links.get(name);
-          // A bundle has no meaningful arrival time, so its exporter never times out.
-          session.peers.markReachable(exporter, 0, Long.MAX_VALUE, nowMono);
-          session.peers.holdings(exporter).recordHeads(heads, context.ledger());
-          session.outbox.advanceOverConfirmed(nowMono);
-        });
+    link.ifPresent(name -> {
+      configure(name);
+      LinkSession session = links.get(name);
+      // A bundle has no meaningful arrival time, so its exporter never times out.
+      session.peers.markReachable(exporter, 0, Long.MAX_VALUE, nowMono);
+      session.peers.holdings(exporter).recordHeads(heads, context.ledger());
+      session.outbox.advanceOverConfirmed(nowMono);
+    });
   }
 
   /** Returns whether a member has confirmed this entry since this process started. */

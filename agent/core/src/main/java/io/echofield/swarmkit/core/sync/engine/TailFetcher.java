@@ -144,16 +144,15 @@ final class TailFetcher implements MessageSender {
 
   void onBeacon(NodeId name, Message.Beacon beacon, long nowMono) {
     trackWriter(name, nowMono)
-        .ifPresent(
-            tail -> {
-              boolean liveOnly = beacon.liveOnly() || link.context.settings().liveOnly();
-              tail.writer.onBeacon(
-                  beacon,
-                  (liveOnly ? link.liveReconciler : link.headsReconciler).hasEqualDigest(beacon));
-              tail.silenceTimeoutMillis =
-                  HealthBoard.silenceTimeoutMillis(beacon.linkUsage().nextBeaconSeconds() * 1_000L);
-              schedule(tail);
-            });
+        .ifPresent(tail -> {
+          boolean liveOnly = beacon.liveOnly() || link.context.settings().liveOnly();
+          tail.writer.onBeacon(
+              beacon,
+              (liveOnly ? link.liveReconciler : link.headsReconciler).hasEqualDigest(beacon));
+          tail.silenceTimeoutMillis =
+              HealthBoard.silenceTimeoutMillis(beacon.linkUsage().nextBeaconSeconds() * 1_000L);
+          schedule(tail);
+        });
   }
 
   void onHead(NodeId name, Author sender, Message.Heads heads, boolean live, long nowMono) {
@@ -161,32 +160,28 @@ final class TailFetcher implements MessageSender {
       return; // A live-only node never holds all entries of a log.
     }
     trackWriter(name, nowMono)
-        .ifPresent(
-            tail -> {
-              updateMissingCount(tail, nowMono);
-              tail.writer.onHead(heads, live);
-              updateMissingCount(tail, nowMono);
-              tail.author = Optional.of(sender);
-              if (!live
-                  && tail.missingAuthoredCount() >= FULL_READ_ENTRIES_MIN
-                  && !link.onSlowLine()) {
-                readAllSlots(tail, nowMono);
-              }
-              schedule(tail);
-            });
+        .ifPresent(tail -> {
+          updateMissingCount(tail, nowMono);
+          tail.writer.onHead(heads, live);
+          updateMissingCount(tail, nowMono);
+          tail.author = Optional.of(sender);
+          if (!live && tail.missingAuthoredCount() >= FULL_READ_ENTRIES_MIN && !link.onSlowLine()) {
+            readAllSlots(tail, nowMono);
+          }
+          schedule(tail);
+        });
   }
 
   /** Reads this node's own retained tail immediately if necessary, before overwriting it. */
   void onOwnHead(NodeId self, Message.Heads heads, long nowMono) {
     trackWriter(self, nowMono)
-        .ifPresent(
-            tail -> {
-              tail.writer.onHead(heads, false);
-              tail.writer.markRead();
-              if (tail.writer.listsMissingEntries() && !link.context.settings().liveOnly()) {
-                readAllSlots(tail, nowMono);
-              }
-            });
+        .ifPresent(tail -> {
+          tail.writer.onHead(heads, false);
+          tail.writer.markRead();
+          if (tail.writer.listsMissingEntries() && !link.context.settings().liveOnly()) {
+            readAllSlots(tail, nowMono);
+          }
+        });
   }
 
   private Optional<Tail> trackWriter(NodeId name, long nowMono) {

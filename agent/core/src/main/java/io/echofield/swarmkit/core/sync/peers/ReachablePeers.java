@@ -166,16 +166,15 @@ public final class ReachablePeers {
   /** Returns the members that can send the feed, and whether each does. */
   public SortedMap<Author, Boolean> feedCandidates(long defaultIntervalMillis, long nowMono) {
     SortedMap<Author, Boolean> feeders = new TreeMap<>();
-    peerByAuthor.forEach(
-        (author, peer) -> {
-          FeedRole feeding =
-              peer.linkUsage.map(Message.Beacon.LinkUsage::feedRole).orElse(FeedRole.NONE);
-          boolean sends = feeding == FeedRole.SENDS;
-          if ((sends || feeding == FeedRole.CAN)
-              && isWithinTimeout(peer, defaultIntervalMillis, nowMono)) {
-            feeders.put(author, sends);
-          }
-        });
+    peerByAuthor.forEach((author, peer) -> {
+      FeedRole feeding =
+          peer.linkUsage.map(Message.Beacon.LinkUsage::feedRole).orElse(FeedRole.NONE);
+      boolean sends = feeding == FeedRole.SENDS;
+      if ((sends || feeding == FeedRole.CAN)
+          && isWithinTimeout(peer, defaultIntervalMillis, nowMono)) {
+        feeders.put(author, sends);
+      }
+    });
     return feeders;
   }
 

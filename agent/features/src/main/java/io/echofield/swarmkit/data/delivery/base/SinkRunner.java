@@ -73,11 +73,10 @@ public final class SinkRunner implements Confined<SinkExchange> {
    * A step follows each task, so new reports do not wait for the backlogs of all other stations.
    */
   private void submit(Runnable task) {
-    worker.execute(
-        () -> {
-          worker.schedule(0);
-          task.run();
-        });
+    worker.execute(() -> {
+      worker.schedule(0);
+      task.run();
+    });
   }
 
   private void step() throws IOException {

@@ -160,18 +160,15 @@ public final class ToldLosses {
     Retraction retraction = known.getSummary().getRetraction();
     List<CountedLoss> kept = all(before);
     if (isNew(retraction, before.getSummary().getRetraction())) {
-      kept.removeIf(
-          told ->
-              told.getLoss().getRecord() == retraction.getRecord() && !isDeleted(told.getLoss()));
+      kept.removeIf(told ->
+          told.getLoss().getRecord() == retraction.getRecord() && !isDeleted(told.getLoss()));
     }
-    kept.removeIf(
-        told ->
-            told.getSharedFiles() > 0
-                ? reported.contains(told.getLoss())
-                : FileLosses.isIncluded(told.getLoss(), reported));
-    kept.replaceAll(
-        told ->
-            isFresh && before.getForgottenList().contains(told) ? withShared(told, before) : told);
+    kept.removeIf(told ->
+        told.getSharedFiles() > 0
+            ? reported.contains(told.getLoss())
+            : FileLosses.isIncluded(told.getLoss(), reported));
+    kept.replaceAll(told ->
+        isFresh && before.getForgottenList().contains(told) ? withShared(told, before) : told);
     known.clearForgotten().addAllForgotten(Tails.last(withoutOverlaps(kept), FORGOTTEN_MAX));
   }
 
@@ -196,12 +193,11 @@ public final class ToldLosses {
 
   private static List<CountedLoss> reported(KnownSourceOrBuilder known) {
     return known.getSummary().getLossesList().stream()
-        .map(
-            loss ->
-                CountedLoss.newBuilder()
-                    .setLoss(loss)
-                    .setFoundFiles(isDeleted(loss) ? known.getFoundFiles() : 0)
-                    .build())
+        .map(loss ->
+            CountedLoss.newBuilder()
+                .setLoss(loss)
+                .setFoundFiles(isDeleted(loss) ? known.getFoundFiles() : 0)
+                .build())
         .toList();
   }
 

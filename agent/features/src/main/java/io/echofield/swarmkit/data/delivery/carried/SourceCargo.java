@@ -106,16 +106,15 @@ public final class SourceCargo implements Cargo {
     }
     return running
         .get()
-        .call(
-            source -> {
-              List<Parcel> selected = new ArrayList<>();
-              for (Parcel parcel : parcels) {
-                if (!parcel.isStatus() && condition.holds(source, parcel)) {
-                  selected.add(parcel);
-                }
-              }
-              return selected;
-            });
+        .call(source -> {
+          List<Parcel> selected = new ArrayList<>();
+          for (Parcel parcel : parcels) {
+            if (!parcel.isStatus() && condition.holds(source, parcel)) {
+              selected.add(parcel);
+            }
+          }
+          return selected;
+        });
   }
 
   /** Whether the source to which a receipt goes has reported by a carrier that it needs none. */
@@ -123,11 +122,9 @@ public final class SourceCargo implements Cargo {
     return host.receivedSources().stream()
         .filter(source -> source.getSource().equals(receipt.name()))
         .map(KnownSource::getCarried)
-        .anyMatch(
-            contact ->
-                !contact.getAwaitsReceipt()
-                    && ProtoBytes.bytes(contact.getStation())
-                        .equals(receipt.destination().bytes()));
+        .anyMatch(contact ->
+            !contact.getAwaitsReceipt()
+                && ProtoBytes.bytes(contact.getStation()).equals(receipt.destination().bytes()));
   }
 
   @Override
@@ -198,11 +195,10 @@ public final class SourceCargo implements Cargo {
     if (host.isBase(last.destination())) {
       SourceKey key = host.keyOf(last);
       boolean unused =
-          callSink(
-              sink -> {
-                sink.onUnloadedAll(key);
-                return true;
-              });
+          callSink(sink -> {
+            sink.onUnloadedAll(key);
+            return true;
+          });
       if (last.orphaned()) {
         host.forgetRemovedStations();
       }

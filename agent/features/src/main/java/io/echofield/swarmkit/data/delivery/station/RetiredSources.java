@@ -128,11 +128,10 @@ public final class RetiredSources {
   public List<Shipment> shipments(Author base) {
     return reportByName.entrySet().stream()
         .filter(one -> !marked.contains(one.getKey()) || canShowLoss(one.getValue()))
-        .map(
-            one ->
-                Shipment.ofStatus(
-                    SourceKind.FILES.heading(base, one.getKey()),
-                    ProtoBytes.encode(note(one.getKey(), one.getValue()))))
+        .map(one ->
+            Shipment.ofStatus(
+                SourceKind.FILES.heading(base, one.getKey()),
+                ProtoBytes.encode(note(one.getKey(), one.getValue()))))
         .toList();
   }
 

@@ -106,13 +106,12 @@ public final class BundleIndex {
   /** Returns the unusable files of other nodes. This node rewrites its own damaged files. */
   public List<FileError> errors() {
     List<FileError> faults = new ArrayList<>();
-    files.forEach(
-        (fileName, known) -> {
-          Content content = known.content();
-          if (content.hasQuality(Quality.DAMAGED) || content.hasQuality(Quality.REFUSED)) {
-            faults.add(new FileError(fileName.name(), content.quality(), content.error()));
-          }
-        });
+    files.forEach((fileName, known) -> {
+      Content content = known.content();
+      if (content.hasQuality(Quality.DAMAGED) || content.hasQuality(Quality.REFUSED)) {
+        faults.add(new FileError(fileName.name(), content.quality(), content.error()));
+      }
+    });
     return faults;
   }
 
@@ -208,10 +207,9 @@ public final class BundleIndex {
           .checked()
           .error()
           .map(broken -> Content.invalid(taken.arrivals(), Quality.DAMAGED, broken.reason()))
-          .orElseGet(
-              () ->
-                  Content.valid(
-                      taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
+          .orElseGet(() ->
+              Content.valid(
+                  taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
     } catch (BundleImporter.RemovedAuthorException e) {
       LOG.info("file={} ignored=\"{}\"", file, e.getMessage());
       return Content.invalid(SeqRanges.NONE, Quality.OBSOLETE, e.getMessage());

@@ -23,11 +23,10 @@ final class ParcelStatus {
         unloaded
             .delay()
             .or(loaded::delay)
-            .or(
-                () ->
-                    settling
-                        .filter(SettlingWait::isPending)
-                        .map(wait -> "waiting for new files to settle"));
+            .or(() ->
+                settling
+                    .filter(SettlingWait::isPending)
+                    .map(wait -> "waiting for new files to settle"));
     if (delay.isPresent()) {
       return Optional.of(
           new CarriedMedium.Status(
@@ -56,28 +55,26 @@ final class ParcelStatus {
     }
     return adviceByRemark.values().stream()
         .findFirst()
-        .map(
-            advice ->
-                new CarriedMedium.Status(
-                    LinkStatus.State.UP,
-                    String.join("; ", adviceByRemark.keySet()),
-                    advice,
-                    !loaded.notFitting().isEmpty()));
+        .map(advice ->
+            new CarriedMedium.Status(
+                LinkStatus.State.UP,
+                String.join("; ", adviceByRemark.keySet()),
+                advice,
+                !loaded.notFitting().isEmpty()));
   }
 
   private static String names(List<StopResult.Remainder> all) {
     List<String> names = new ArrayList<>();
     all.stream()
         .limit(NAMED_MAX)
-        .forEach(
-            one ->
-                names.add(
-                    Texts.size(one.bytes())
-                        + " of "
-                        + one.title()
-                        + " (to "
-                        + one.destination()
-                        + ")"));
+        .forEach(one ->
+            names.add(
+                Texts.size(one.bytes())
+                    + " of "
+                    + one.title()
+                    + " (to "
+                    + one.destination()
+                    + ")"));
     if (all.size() > NAMED_MAX) {
       names.add((all.size() - NAMED_MAX) + " more");
     }

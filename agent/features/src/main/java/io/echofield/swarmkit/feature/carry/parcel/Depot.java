@@ -102,11 +102,10 @@ public final class Depot {
    * base. A link that has just broken looks the same, for up to minutes.
    */
   List<Shipment> waitingOrUnderWay() {
-    return waiting(
-        shipment ->
-            !shipment.heading().destination().equals(self())
-                && isBase(shipment.heading().destination())
-                && (shipment.isContinuous() || shipment.waitingBytes() > 0));
+    return waiting(shipment ->
+        !shipment.heading().destination().equals(self())
+            && isBase(shipment.heading().destination())
+            && (shipment.isContinuous() || shipment.waitingBytes() > 0));
   }
 
   boolean isBase(Author author) {

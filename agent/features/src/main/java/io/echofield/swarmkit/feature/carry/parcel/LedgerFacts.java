@@ -58,10 +58,9 @@ public final class LedgerFacts implements SwarmFacts {
     return !label.getTask().isEmpty()
         && core.ledger()
             .task(new TaskId(ProtoBytes.bytes(label.getTask())).key())
-            .filter(
-                task ->
-                    task.gen() > label.getGeneration()
-                        || (task.gen() == label.getGeneration() && task.isSettled()))
+            .filter(task ->
+                task.gen() > label.getGeneration()
+                    || (task.gen() == label.getGeneration() && task.isSettled()))
             .isPresent();
   }
 

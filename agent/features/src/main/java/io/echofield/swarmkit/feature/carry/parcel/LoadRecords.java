@@ -56,10 +56,9 @@ public final class LoadRecords {
   public List<Carriers.Loaded> of(Author destination, String shipment) {
     return List.copyOf(records.values()).stream()
         .filter(one -> isAbout(one, destination, shipment))
-        .map(
-            one ->
-                new Carriers.Loaded(
-                    Documents.unlessEmpty(one.getVan()), one.getSince(), one.getComplete()))
+        .map(one ->
+            new Carriers.Loaded(
+                Documents.unlessEmpty(one.getVan()), one.getSince(), one.getComplete()))
         .toList();
   }
 
@@ -76,10 +75,8 @@ public final class LoadRecords {
       Optional<String> van, Set<ShipmentKey> present, Set<ShipmentKey> complete) {
     List<LoadedShipment> next = new ArrayList<>(records.values());
     next.removeIf(one -> one.getVan().equals(van.orElse("")));
-    present.forEach(
-        key ->
-            next.add(
-                findOrCreate(van, key).toBuilder().setComplete(complete.contains(key)).build()));
+    present.forEach(key ->
+        next.add(findOrCreate(van, key).toBuilder().setComplete(complete.contains(key)).build()));
     if (unsaved || !Set.copyOf(next).equals(Set.copyOf(records.values()))) {
       synchronized (records) {
         records.clear();

@@ -375,11 +375,10 @@ final class Loader {
             .collect(Collectors.toCollection(HashSet::new));
     Set<ShipmentKey> complete =
         cursors.stream()
-            .filter(
-                cursor ->
-                    cursor.exhausted
-                        && currentRanges(cursor.key).stream()
-                            .anyMatch(parcel -> parcel.label().getEnd() == cursor.position))
+            .filter(cursor ->
+                cursor.exhausted
+                    && currentRanges(cursor.key).stream()
+                        .anyMatch(parcel -> parcel.label().getEnd() == cursor.position))
             .map(cursor -> cursor.key)
             .collect(Collectors.toSet());
     // The link will probably deliver these, and nothing would end their records.

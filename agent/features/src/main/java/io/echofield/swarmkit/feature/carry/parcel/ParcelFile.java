@@ -103,11 +103,9 @@ public final class ParcelFile {
   public static Optional<Bytes> intactBlock(Shipment.Packed packed, long offset) {
     Manifest manifest = packed.manifest();
     return block(packed, offset)
-        .filter(
-            block ->
-                block.isEmpty()
-                    || manifest.matches(
-                        offset, BulkCrypto.sha256(block.size()).digest(block.lend())));
+        .filter(block ->
+            block.isEmpty()
+                || manifest.matches(offset, BulkCrypto.sha256(block.size()).digest(block.lend())));
   }
 
   /** Like {@link #intactBlock} for sealed content, which cannot be read once it has changed. */

@@ -195,11 +195,10 @@ final class Unloader {
     result.addDamaged(1);
     return carrier.van().isPresent()
         || result
-            .attempt(
-                () -> {
-                  cargo.onDamaged(parcel);
-                  return true;
-                })
+            .attempt(() -> {
+              cargo.onDamaged(parcel);
+              return true;
+            })
             .isPresent();
   }
 }

@@ -44,11 +44,10 @@ final class Companions {
   Set<Author> strangersAmong(Set<Author> near, long nowMillis) {
     sinceByMember
         .keySet()
-        .removeIf(
-            member ->
-                nowMillis - homeMillis > OUTAGE_MILLIS_MAX
-                    || nowMillis - missedSinceByMember.getOrDefault(member, nowMillis)
-                        > ABSENCE_MILLIS_MAX);
+        .removeIf(member ->
+            nowMillis - homeMillis > OUTAGE_MILLIS_MAX
+                || nowMillis - missedSinceByMember.getOrDefault(member, nowMillis)
+                    > ABSENCE_MILLIS_MAX);
     sinceByMember.keySet().forEach(member -> missedSinceByMember.putIfAbsent(member, nowMillis));
     missedSinceByMember.keySet().removeAll(near);
     // A machine that was at the base only briefly has probably just been set up for the field.

@@ -34,13 +34,12 @@ public final class PlaceTracker {
       transfers
           .route(base.orElseThrow(), core)
           .flatMap(PacketRoute::link)
-          .ifPresent(
-              link ->
-                  companions.onBaseHeard(
-                      core.reachability().reachablePeers(link, nowMillis).stream()
-                          .filter(member -> transfers.isNear(member, core))
-                          .toList(),
-                      nowMillis));
+          .ifPresent(link ->
+              companions.onBaseHeard(
+                  core.reachability().reachablePeers(link, nowMillis).stream()
+                      .filter(member -> transfers.isNear(member, core))
+                      .toList(),
+                  nowMillis));
     }
     return base.isPresent();
   }

@@ -28,21 +28,19 @@ final class Reminders {
         .entrySet()
         .removeIf(entry -> !entry.getValue().reason().equals(reasonByMember.get(entry.getKey())));
     List<Author> due = new ArrayList<>();
-    reasonByMember.forEach(
-        (member, reason) -> {
-          Reminder last = byMember.getOrDefault(member, new Reminder(reason, 0, nowMillis));
-          if (nowMillis >= last.dueMillis()) {
-            byMember.put(
-                member,
-                new Reminder(
-                    reason,
-                    last.sent() + 1,
-                    nowMillis
-                        + Backoff.delayMillis(
-                            last.sent() + 1, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
-            due.add(member);
-          }
-        });
+    reasonByMember.forEach((member, reason) -> {
+      Reminder last = byMember.getOrDefault(member, new Reminder(reason, 0, nowMillis));
+      if (nowMillis >= last.dueMillis()) {
+        byMember.put(
+            member,
+            new Reminder(
+                reason,
+                last.sent() + 1,
+                nowMillis
+                    + Backoff.delayMillis(last.sent() + 1, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
+        due.add(member);
+      }
+    });
     return due;
   }
 

@@ -140,9 +140,8 @@ final class Van implements AutoCloseable {
     store.dropDownloadsOlderThan(DOWNLOAD_MILLIS_MAX, wallMillis);
     List<SignedParcel> old =
         store.all().stream()
-            .filter(
-                parcel ->
-                    memory.clockMillis() - parcel.stored().getLoadedClock() > PARCEL_MILLIS_MAX)
+            .filter(parcel ->
+                memory.clockMillis() - parcel.stored().getLoadedClock() > PARCEL_MILLIS_MAX)
             .toList();
     for (SignedParcel parcel : old) {
       store.remove(parcel);

@@ -136,11 +136,8 @@ public final class VanClient implements Carrier, AutoCloseable {
       Bytes last = all.isEmpty() ? Bytes.EMPTY : all.get(before - 1).id();
       call(CarryNote.newBuilder().setListAfter(ProtoBytes.proto(last)))
           .getParcelsList()
-          .forEach(
-              stored ->
-                  SignedParcel.read(stored)
-                      .filter(parcel -> follows(parcel, all))
-                      .ifPresent(all::add));
+          .forEach(stored ->
+              SignedParcel.read(stored).filter(parcel -> follows(parcel, all)).ifPresent(all::add));
     }
     return all;
   }

@@ -124,14 +124,12 @@ final class VanServer implements AutoCloseable {
     return routes.stream()
         .limit(VanClient.ROUTES_MAX)
         .filter(route -> route.getDestination().size() == Author.BYTES)
-        .filter(
-            route -> {
-              Member destination =
-                  members.get(new Author(ProtoBytes.bytes(route.getDestination())));
-              return destination != null
-                  && !destination.author().equals(signer.self())
-                  && memory.carries(origin, destination, route.getVia());
-            })
+        .filter(route -> {
+          Member destination = members.get(new Author(ProtoBytes.bytes(route.getDestination())));
+          return destination != null
+              && !destination.author().equals(signer.self())
+              && memory.carries(origin, destination, route.getVia());
+        })
         .toList();
   }
 
@@ -162,11 +160,8 @@ final class VanServer implements AutoCloseable {
     Member origin = facts.members().get(member);
     Optional<SignedParcel> valid =
         SignedParcel.read(request.getLoad())
-            .filter(
-                one ->
-                    origin != null
-                        && one.origin().equals(member)
-                        && signer.isSignedBy(origin, one));
+            .filter(one ->
+                origin != null && one.origin().equals(member) && signer.isSignedBy(origin, one));
     if (valid.isEmpty() || accepted(member, List.of(valid.get().route())).isEmpty()) {
       return Result.REFUSED;
     }
@@ -232,9 +227,8 @@ final class VanServer implements AutoCloseable {
     Optional<SignedParcel> parcel =
         store
             .find(id)
-            .filter(
-                one ->
-                    one.destination().equals(member) || mayInherit(member, one, facts.members()));
+            .filter(one ->
+                one.destination().equals(member) || mayInherit(member, one, facts.members()));
     if (parcel.isEmpty()) {
       return Result.REFUSED;
     }

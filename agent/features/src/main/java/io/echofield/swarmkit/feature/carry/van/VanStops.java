@@ -94,12 +94,11 @@ public final class VanStops implements AutoCloseable {
     Set<ParcelRoute> routes = Depot.routesOf(depot.waiting());
     if (!routes.isEmpty() || !invitedBy.isEmpty() || !visits.isEmpty()) {
       NearMembers near = node.client().query(core -> NearMembers.of(core, transfers));
-      visits.forEach(
-          (van, visit) -> {
-            if (!near.members().contains(van)) {
-              visit.client.onLeft();
-            }
-          });
+      visits.forEach((van, visit) -> {
+        if (!near.members().contains(van)) {
+          visit.client.onLeft();
+        }
+      });
       for (Author van : List.copyOf(invitedBy)) {
         invitedBy.remove(van);
         if (near.members().contains(van)) {
@@ -130,23 +129,21 @@ public final class VanStops implements AutoCloseable {
     Map<Author, Search> open = new HashMap<>();
     for (Author van :
         node.client()
-            .query(
-                core ->
-                    near.members().stream().filter(member -> mayCarry(member, core)).toList())) {
+            .query(core ->
+                near.members().stream().filter(member -> mayCarry(member, core)).toList())) {
       open.put(van, new Search(near.sessionByMember().get(van), routes));
     }
     for (Author van : searches.due(open, LinkThread.monoMillis())) {
       Set<ParcelRoute> asked = new HashSet<>(routes);
       Optional.ofNullable(visits.get(van)).ifPresent(visit -> asked.removeAll(visit.routes));
       VanClient.inLists(asked)
-          .forEach(
-              list ->
-                  transfers
-                      .transport()
-                      .send(
-                          PieceTransport.Subject.CARRY,
-                          van,
-                          ProtoBytes.encode(CarryNote.newBuilder().setSearch(list).build())));
+          .forEach(list ->
+              transfers
+                  .transport()
+                  .send(
+                      PieceTransport.Subject.CARRY,
+                      van,
+                      ProtoBytes.encode(CarryNote.newBuilder().setSearch(list).build())));
     }
   }
 
@@ -184,19 +181,16 @@ public final class VanStops implements AutoCloseable {
     private Set<ParcelRoute> choose(Set<ParcelRoute> accepted) {
       routes.addAll(accepted);
       return accepted.stream()
-          .filter(
-              route ->
-                  client.hasDelivered()
-                      || route.getVia().equals(van.name().text())
-                      || visits.values().stream()
-                              .filter(
-                                  other ->
-                                      other.number > number
-                                          && other.client.roomBytes()
-                                              >= SignedParcel.CONTENT_BYTES_MAX
-                                          && other.routes.contains(route))
-                              .count()
-                          < COPIES_MAX)
+          .filter(route ->
+              client.hasDelivered()
+                  || route.getVia().equals(van.name().text())
+                  || visits.values().stream()
+                          .filter(other ->
+                              other.number > number
+                                  && other.client.roomBytes() >= SignedParcel.CONTENT_BYTES_MAX
+                                  && other.routes.contains(route))
+                          .count()
+                      < COPIES_MAX)
           .collect(Collectors.toSet());
     }
 

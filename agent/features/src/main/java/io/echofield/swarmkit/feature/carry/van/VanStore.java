@@ -204,10 +204,8 @@ public final class VanStore {
   /** Returns the manifest of a parcel's content; empty if its file is damaged or gone. */
   Optional<Manifest> manifest(SignedParcel parcel) throws IOException {
     return read(ParcelFile.path(PARCELS, parcel))
-        .map(
-            found ->
-                new Manifest(
-                    found.label().getSize(), ProtoBytes.bytes(found.stored().getHashes())));
+        .map(found ->
+            new Manifest(found.label().getSize(), ProtoBytes.bytes(found.stored().getHashes())));
   }
 
   /** Returns the content of a parcel, which any thread may read. */

@@ -167,10 +167,9 @@ public final class PieceFormat {
   /** Returns the offer that describes a parcel; empty if it is malformed. */
   public static Optional<PieceOffer> offerOf(Parcel parcel) {
     return ProtoBytes.decode(parcel.details(), PieceOffer.parser())
-        .filter(
-            offer ->
-                NoteCodec.isValid(offer, BYTES_MAX)
-                    && offer.getFixed()
-                    && (offer.getSkip() || hasContent(offer, parcel)));
+        .filter(offer ->
+            NoteCodec.isValid(offer, BYTES_MAX)
+                && offer.getFixed()
+                && (offer.getSkip() || hasContent(offer, parcel)));
   }
 }

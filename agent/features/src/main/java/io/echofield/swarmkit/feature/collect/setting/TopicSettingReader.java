@@ -53,17 +53,16 @@ final class TopicSettingReader {
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     return topics.stream()
         .findFirst()
-        .map(
-            first ->
-                new TopicSetting(
-                    name.orElse(defaultName(first)),
-                    topics,
-                    broker,
-                    spool,
-                    maxWait,
-                    expect,
-                    metered,
-                    false));
+        .map(first ->
+            new TopicSetting(
+                name.orElse(defaultName(first)),
+                topics,
+                broker,
+                spool,
+                maxWait,
+                expect,
+                metered,
+                false));
   }
 
   private static String defaultName(String filter) {

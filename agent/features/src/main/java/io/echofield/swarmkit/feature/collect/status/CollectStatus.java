@@ -95,9 +95,8 @@ public record CollectStatus(
   public List<KnownSource> sources() {
     Map<List<String>, KnownSource> all = new LinkedHashMap<>();
     received.stream()
-        .filter(
-            source ->
-                !source.getRetired() || !SourceLoss.of(source).isEmpty() || showsDrops(source))
+        .filter(source ->
+            !source.getRetired() || !SourceLoss.of(source).isEmpty() || showsDrops(source))
         .forEach(source -> all.put(List.of(source.getStation(), source.getSource()), source));
     for (KnownSource source : own.values()) {
       all.merge(
@@ -196,23 +195,19 @@ public record CollectStatus(
   public List<Reason> problems(String collectedFolder) {
     List<Reason> found = new ArrayList<>();
     receiverProblems()
-        .forEach(
-            (kind, detail) ->
-                found.add(
-                    reason(self, CollectReading.RECEIVER, kind, detail)
-                        .with("folder", ShellWord.of(collectedFolder))));
+        .forEach((kind, detail) ->
+            found.add(
+                reason(self, CollectReading.RECEIVER, kind, detail)
+                    .with("folder", ShellWord.of(collectedFolder))));
     for (KnownSource source : received) {
       problemsOf(source)
-          .forEach(
-              (kind, detail) ->
-                  found.add(reason(source.getStation(), source.getSource(), kind, detail)));
+          .forEach((kind, detail) ->
+              found.add(reason(source.getStation(), source.getSource(), kind, detail)));
     }
-    own.forEach(
-        (source, state) ->
-            problemsOf(state)
-                .forEach(
-                    (kind, detail) ->
-                        found.add(withFolder(reason(self, source.name(), kind, detail), source))));
+    own.forEach((source, state) ->
+        problemsOf(state)
+            .forEach((kind, detail) ->
+                found.add(withFolder(reason(self, source.name(), kind, detail), source))));
     losses().stream().filter(this::isOpen).map(SourceLoss::problem).forEach(found::add);
     return found;
   }

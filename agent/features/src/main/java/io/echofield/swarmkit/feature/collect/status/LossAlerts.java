@@ -52,10 +52,8 @@ public final class LossAlerts {
           loss -> raisedByName.put(name(loss), new Raised(loss.extent(), status.nowMillis())));
     }
     StringBuilder lines = new StringBuilder();
-    raisedByName.forEach(
-        (name, last) ->
-            lines.append(
-                Texts.format("%s %s %d\n", name, last.extent().text(), last.wallMillis())));
+    raisedByName.forEach((name, last) ->
+        lines.append(Texts.format("%s %s %d\n", name, last.extent().text(), last.wallMillis())));
     file.save(lines.toString());
   }
 

@@ -92,18 +92,17 @@ public final class SourceList {
       }
     }
     List<SourceRow> rows = new ArrayList<>();
-    sources.forEach(
-        (key, source) ->
-            rows.add(
-                row(
-                    status,
-                    source,
-                    problems.get(key),
-                    present.contains(source.getStation()) && !source.hasCarried(),
-                    source.getStation().equals(status.self())
-                            && source.getSummary().getWaitingFiles() > 0
-                        ? CarrierRow.of(carriersOfOwn.apply(source.getSource()))
-                        : Optional.empty())));
+    sources.forEach((key, source) ->
+        rows.add(
+            row(
+                status,
+                source,
+                problems.get(key),
+                present.contains(source.getStation()) && !source.hasCarried(),
+                source.getStation().equals(status.self())
+                        && source.getSummary().getWaitingFiles() > 0
+                    ? CarrierRow.of(carriersOfOwn.apply(source.getSource()))
+                    : Optional.empty())));
     rows.sort(ORDER);
     return rows;
   }
@@ -166,9 +165,8 @@ public final class SourceList {
     Stream<Reason.Code> codes =
         Stream.concat(
             problems.stream()
-                .map(
-                    kind ->
-                        ReadingReasons.of(source.getStation(), kind.of(source.getSource())).code()),
+                .map(kind ->
+                    ReadingReasons.of(source.getStation(), kind.of(source.getSource())).code()),
             losses.stream().filter(status::isOpen).map(SourceLoss::code));
     Optional<SourceSummary> ofMessages = summary.filter(SourceSummary::hasMessages);
     return new SourceRow(
@@ -223,9 +221,8 @@ public final class SourceList {
                 problems.stream()
                     // The end of the row has the number.
                     .filter(kind -> kind != CollectReading.DROPPED || droppedText(source).isEmpty())
-                    .map(
-                        kind ->
-                            kind.text() + (kind == CollectReading.UNSENDABLE ? unsendable : "")),
+                    .map(kind ->
+                        kind.text() + (kind == CollectReading.UNSENDABLE ? unsendable : "")),
                 Stream.of(holdText(source, carriers), SourceProblems.tooLarge(source)))
             .filter(text -> !text.isEmpty())
             .distinct()

@@ -102,12 +102,11 @@ public final class FileCalls {
     return fileOfForgottenTask(arguments, Spool.FOLDER, Spool.FETCHED_NAME_PATTERN)
         .or(() -> Transfer.of(task(arguments)).flatMap(this::fetchedFile))
         .map(file -> file.getFileName().toString())
-        .orElseThrow(
-            () ->
-                new CallRefusal(
-                    Exit.FAILED,
-                    "that file is not stored on this node",
-                    "fetch it again: echofield file get NODE PATH"));
+        .orElseThrow(() ->
+            new CallRefusal(
+                Exit.FAILED,
+                "that file is not stored on this node",
+                "fetch it again: echofield file get NODE PATH"));
   }
 
   private Optional<Path> fetchedFile(Transfer transfer) {
@@ -194,22 +193,19 @@ public final class FileCalls {
     Optional<String> folder =
         hasFile && transfer.get().asksForPack() ? packedFolder(transfer.get()) : Optional.empty();
     return node.client()
-        .query(
-            core ->
-                new TaskOutput(
-                    task.id().toString(),
-                    ReportedStatus.of(task.status()),
-                    machine.map(core::nameOf),
-                    stored.orElse(result),
-                    stored.isPresent(),
-                    hasMore && (stored.isEmpty() || isReachable(machine, core)),
-                    hasFile,
-                    transfer.flatMap(one -> one.modified(summary)).map(Object::toString),
-                    transfer
-                        .flatMap(one -> one.mode(summary))
-                        .map(bits -> Texts.format("%03o", bits)),
-                    transfer.map(one -> list.row(one, core)),
-                    folder));
+        .query(core ->
+            new TaskOutput(
+                task.id().toString(),
+                ReportedStatus.of(task.status()),
+                machine.map(core::nameOf),
+                stored.orElse(result),
+                stored.isPresent(),
+                hasMore && (stored.isEmpty() || isReachable(machine, core)),
+                hasFile,
+                transfer.flatMap(one -> one.modified(summary)).map(Object::toString),
+                transfer.flatMap(one -> one.mode(summary)).map(bits -> Texts.format("%03o", bits)),
+                transfer.map(one -> list.row(one, core)),
+                folder));
   }
 
   private Optional<String> packedFolder(Transfer fetch) throws IOException {

@@ -109,12 +109,11 @@ public final class TransferCheck {
         core.roster().members().stream()
             .filter(member -> member.name().text().equalsIgnoreCase(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CallRefusal(
-                        Exit.USAGE,
-                        "--via: " + Wording.quote(name) + " is not a member",
-                        "echofield swarm members lists them"));
+            .orElseThrow(() ->
+                new CallRefusal(
+                    Exit.USAGE,
+                    "--via: " + Wording.quote(name) + " is not a member",
+                    "echofield swarm members lists them"));
     if (van.author().equals(core.self()) || machines.equals(List.of(van.author()))) {
       throw new CallRefusal(
           Exit.USAGE,
@@ -133,9 +132,8 @@ public final class TransferCheck {
         .flatMap(NodeProfile::consent)
         .map(consent -> consent.accepts().stream().filter(word -> word.startsWith("files=")))
         .map(words -> words.flatMap(word -> Stream.of(word.split("[=,]")).skip(1)).toList())
-        .filter(
-            all ->
-                all.stream().noneMatch(one -> path.startsWith(one + "/") || one.endsWith("...")));
+        .filter(all ->
+            all.stream().noneMatch(one -> path.startsWith(one + "/") || one.endsWith("...")));
   }
 
   private FileCheck.Machine machineRow(Author machine, String path, SwarmNode core) {

@@ -198,11 +198,10 @@ public final class TransferList {
         .of(transfer.key())
         .flatMap(ProgressBoard.Progress::refusal)
         .map(TransferList::obstacle)
-        .or(
-            () ->
-                unpaid && way == TransferRoute.METERED
-                    ? Optional.of(Obstacle.METERED)
-                    : Optional.empty());
+        .or(() ->
+            unpaid && way == TransferRoute.METERED
+                ? Optional.of(Obstacle.METERED)
+                : Optional.empty());
   }
 
   private static boolean hasFullDisk(Author machine, SwarmNode core) {
@@ -288,8 +287,7 @@ public final class TransferList {
         && !core.isExpired(input.task(), System.currentTimeMillis())
         && waitReason(input, core)
             .map(why -> why != Obstacle.AWAY)
-            .orElseGet(
-                () ->
-                    board.of(input.key()).flatMap(ProgressBoard.Progress::secondsLeft).isPresent());
+            .orElseGet(() ->
+                board.of(input.key()).flatMap(ProgressBoard.Progress::secondsLeft).isPresent());
   }
 }

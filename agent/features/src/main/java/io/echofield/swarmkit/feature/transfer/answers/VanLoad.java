@@ -29,21 +29,19 @@ public record VanLoad(
     load.parcels().stream()
         .filter(parcel -> !parcel.isStatus())
         .sorted(Comparator.comparingLong(Parcel::loadedMillis))
-        .forEach(
-            parcel ->
-                shipments
-                    .computeIfAbsent(
-                        List.of(parcel.origin(), parcel.destination(), parcel.shipment()),
-                        key -> new ArrayList<>())
-                    .add(parcel));
+        .forEach(parcel ->
+            shipments
+                .computeIfAbsent(
+                    List.of(parcel.origin(), parcel.destination(), parcel.shipment()),
+                    key -> new ArrayList<>())
+                .add(parcel));
     List<Item> items = new ArrayList<>();
     client.forEachSlice(
         List.copyOf(shipments.values()),
         (core, slice) -> slice.forEach(parcels -> items.add(item(parcels, core))));
     List<String> companions =
-        client.query(
-            core ->
-                load.companions().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList());
+        client.query(core ->
+            load.companions().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList());
     return new VanLoad(
         items.stream().mapToLong(Item::bytes).sum(),
         load.limitBytes(),

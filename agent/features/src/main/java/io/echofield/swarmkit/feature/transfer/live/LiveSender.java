@@ -69,17 +69,16 @@ public final class LiveSender implements AutoCloseable {
   private void run() {
     pendingByPosition.values().removeIf(pending -> pending.untilMillis() < LinkThread.monoMillis());
     Map.copyOf(pendingByPosition)
-        .forEach(
-            (position, pending) -> {
-              Bytes bytes = available(pending);
-              if (!bytes.isEmpty()
-                  && pendingByPosition.remove(position, pending)
-                  && mayWatch.test(position.watcher())) {
-                router
-                    .returnRouteTo(position.watcher())
-                    .ifPresent(returnHop -> answer(pending, bytes, returnHop));
-              }
-            });
+        .forEach((position, pending) -> {
+          Bytes bytes = available(pending);
+          if (!bytes.isEmpty()
+              && pendingByPosition.remove(position, pending)
+              && mayWatch.test(position.watcher())) {
+            router
+                .returnRouteTo(position.watcher())
+                .ifPresent(returnHop -> answer(pending, bytes, returnHop));
+          }
+        });
     if (!pendingByPosition.isEmpty()) {
       timer.schedule(COLLECT_MILLIS);
     }

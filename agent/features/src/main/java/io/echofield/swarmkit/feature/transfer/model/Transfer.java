@@ -217,15 +217,14 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   /** Returns a parameter; empty if it is missing. */
   public String parameter(String name) {
     return CommandInput.of(task)
-        .map(
-            input ->
-                Map.of(
-                    FILE,
-                    input.file().hex(),
-                    SIZE,
-                    "" + input.size(),
-                    PAID,
-                    "" + input.meteredAccepted()))
+        .map(input ->
+            Map.of(
+                FILE,
+                input.file().hex(),
+                SIZE,
+                "" + input.size(),
+                PAID,
+                "" + input.meteredAccepted()))
         .orElse(task.spec().parameters())
         .getOrDefault(name, "");
   }

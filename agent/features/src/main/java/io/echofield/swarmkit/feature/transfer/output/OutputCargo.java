@@ -122,11 +122,10 @@ public final class OutputCargo implements Cargo {
   @Override
   public List<Parcel> obsolete(List<Parcel> parcels) {
     return parcels.stream()
-        .filter(
-            parcel ->
-                isReceipt(parcel)
-                    ? taskOf(parcel.name()).isEmpty()
-                    : find(parcel.name(), parcel.destination()).isEmpty())
+        .filter(parcel ->
+            isReceipt(parcel)
+                ? taskOf(parcel.name()).isEmpty()
+                : find(parcel.name(), parcel.destination()).isEmpty())
         .toList();
   }
 

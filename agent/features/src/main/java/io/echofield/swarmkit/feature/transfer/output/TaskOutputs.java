@@ -102,10 +102,8 @@ public final class TaskOutputs {
       int end = service.indexOf('\n');
       return folder
           .readText(file(name), TEXT_BYTES_MAX)
-          .map(
-              text ->
-                  new Output(
-                      text, service.substring(0, Math.max(0, end)), service.substring(end + 1)));
+          .map(text ->
+              new Output(text, service.substring(0, Math.max(0, end)), service.substring(end + 1)));
     }
   }
 

@@ -278,11 +278,10 @@ public final class AcceptedFolders {
     String folder = folderOf(path);
     String word = folder.equals(UpgradeConsent.FOLDER) ? UpgradeConsent.WORD : "files=" + folder;
     return acceptedFolderOf(path)
-        .orElseThrow(
-            () ->
-                isSystem(folder)
-                    ? new IOException("its owner has not accepted the folder " + folder)
-                    : notAccepted("that folder", word));
+        .orElseThrow(() ->
+            isSystem(folder)
+                ? new IOException("its owner has not accepted the folder " + folder)
+                : notAccepted("that folder", word));
   }
 
   /**

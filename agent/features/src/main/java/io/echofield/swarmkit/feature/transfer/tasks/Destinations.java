@@ -134,11 +134,10 @@ public final class Destinations {
     // Delete the partial file directly, because the owner may no longer accept the folder. Only
     // this node uses its name.
     marked
-        .or(
-            () ->
-                task.filter(one -> one.kind() == TransferKind.PUT)
-                    .filter(one -> AcceptedFolders.isPlain(one.parameter(Transfer.PATH)))
-                    .map(one -> partPath(one, one.parameter(Transfer.PATH))))
+        .or(() ->
+            task.filter(one -> one.kind() == TransferKind.PUT)
+                .filter(one -> AcceptedFolders.isPlain(one.parameter(Transfer.PATH)))
+                .map(one -> partPath(one, one.parameter(Transfer.PATH))))
         .ifPresent(part -> deletePartial(part, marked.isPresent()));
     // Keep a complete file even after a cancel: the task still succeeds if its machine had already
     // finished it.

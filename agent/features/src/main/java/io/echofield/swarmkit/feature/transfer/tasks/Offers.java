@@ -102,12 +102,11 @@ public final class Offers implements AutoCloseable {
             .collect(Collectors.toMap(Transfer::key, transfer -> transfer));
     Map<TaskKey, Integer> attempts =
         transfers.stream().collect(Collectors.toMap(Transfer::key, Transfer::attempt));
-    fetches.forEach(
-        (key, fetch) -> {
-          if (attempts.getOrDefault(key, -1) != fetch.transfer().attempt()) {
-            fetches.remove(key).source().cancel(true);
-          }
-        });
+    fetches.forEach((key, fetch) -> {
+      if (attempts.getOrDefault(key, -1) != fetch.transfer().attempt()) {
+        fetches.remove(key).source().cancel(true);
+      }
+    });
     release(one -> attempts.getOrDefault(one.key(), -1) != one.attempt());
   }
 
@@ -139,11 +138,10 @@ public final class Offers implements AutoCloseable {
       FutureTask<Source> task = new FutureTask<>(() -> prepareContent(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));
       (transfer.isText() ? textExecutor : fileExecutor)
-          .execute(
-              () -> {
-                task.run();
-                onPrepared.accept(preparedSource(transfer.key()));
-              });
+          .execute(() -> {
+            task.run();
+            onPrepared.accept(preparedSource(transfer.key()));
+          });
     }
   }
 
@@ -152,11 +150,10 @@ public final class Offers implements AutoCloseable {
     return fetches.values().stream()
         .map(Fetch::transfer)
         .filter(Transfer::isText)
-        .mapToLong(
-            one ->
-                preparedSource(one.key())
-                    .map(source -> source.manifest().size())
-                    .orElse((long) Program.LONG_OUTPUT_BYTES_MAX))
+        .mapToLong(one ->
+            preparedSource(one.key())
+                .map(source -> source.manifest().size())
+                .orElse((long) Program.LONG_OUTPUT_BYTES_MAX))
         .sum();
   }
 

@@ -114,10 +114,8 @@ final class TaskDownloads {
           Bytes statement = transfer.bytesToSign(node.swarmId(), offer.file());
           return node.client()
               .query(core -> core.roster().member(transfer.source()))
-              .filter(
-                  source ->
-                      new Ed25519Verifier()
-                          .verify(source.publicKey(), statement, offer.signature()))
+              .filter(source ->
+                  new Ed25519Verifier().verify(source.publicKey(), statement, offer.signature()))
               .isPresent();
         };
     // The tasks of a group may be added much later than the group itself.

@@ -104,11 +104,10 @@ public final class TransferCargo implements Cargo {
                 confirmedBytes.getOrDefault(nameOf(transfer), 0L)));
       } else if (transfer.reader().equals(self)) {
         status(transfer)
-            .ifPresent(
-                status ->
-                    shipments.add(
-                        Shipment.ofStatus(
-                            heading(transfer, transfer.source()), ProtoBytes.encode(status))));
+            .ifPresent(status ->
+                shipments.add(
+                    Shipment.ofStatus(
+                        heading(transfer, transfer.source()), ProtoBytes.encode(status))));
       }
     }
     return shipments;
@@ -128,15 +127,13 @@ public final class TransferCargo implements Cargo {
   private Optional<TransferStatus> status(Transfer transfer) {
     return runner
         .receiptOf(transfer.key())
-        .map(
-            receipt ->
-                TransferStatus.newBuilder()
-                    .setReceipt(Utf8.clip(receipt.error(), Body.REASON_BYTES_MAX))
-                    .build())
-        .or(
-            () ->
-                Optional.ofNullable(receivedBytes.get(nameOf(transfer)))
-                    .map(bytes -> TransferStatus.newBuilder().setReceivedBytes(bytes).build()));
+        .map(receipt ->
+            TransferStatus.newBuilder()
+                .setReceipt(Utf8.clip(receipt.error(), Body.REASON_BYTES_MAX))
+                .build())
+        .or(() ->
+            Optional.ofNullable(receivedBytes.get(nameOf(transfer)))
+                .map(bytes -> TransferStatus.newBuilder().setReceivedBytes(bytes).build()));
   }
 
   /** Returns the puts that are not carried unless a later one to the same path fails. */
@@ -185,26 +182,24 @@ public final class TransferCargo implements Cargo {
         offers.preparedSource(transfer.get().key()).map(source -> ProtoBytes.proto(source.id()));
     return parcels.stream()
         .filter(parcel -> !parcel.isStatus())
-        .filter(
-            parcel ->
-                parcel.end() <= confirmed
-                    || (prepared.isPresent()
-                        && !prepared.equals(rangeOf(parcel).map(TransferRange::getFile))))
+        .filter(parcel ->
+            parcel.end() <= confirmed
+                || (prepared.isPresent()
+                    && !prepared.equals(rangeOf(parcel).map(TransferRange::getFile))))
         .toList();
   }
 
   private static Optional<TransferRange> rangeOf(Parcel parcel) {
     return ProtoBytes.decode(parcel.details(), TransferRange.parser())
-        .filter(
-            range ->
-                range.getGone()
-                    || (0 <= range.getSize()
-                        && range.getSize() <= TransferMessage.FILE_BYTES_MAX
-                        && parcel.start() <= range.getSize()
-                        && parcel.size()
-                            == Manifest.hashesBytes(range.getSize())
-                                + Math.min(parcel.end(), range.getSize())
-                                - parcel.start()));
+        .filter(range ->
+            range.getGone()
+                || (0 <= range.getSize()
+                    && range.getSize() <= TransferMessage.FILE_BYTES_MAX
+                    && parcel.start() <= range.getSize()
+                    && parcel.size()
+                        == Manifest.hashesBytes(range.getSize())
+                            + Math.min(parcel.end(), range.getSize())
+                            - parcel.start()));
   }
 
   @Override

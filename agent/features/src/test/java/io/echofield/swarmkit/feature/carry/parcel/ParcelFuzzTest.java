@@ -59,20 +59,19 @@ class ParcelFuzzTest {
     for (String file : carrier.files()) {
       intact.put(file, carrier.read(file));
     }
-    intact.forEach(
-        (file, sample) ->
-            Fuzzer.test(
-                new Fuzzer.Target(
-                    "parcel file",
-                    List.of(sample),
-                    Fuzzer.NoRefusal.class,
-                    input -> {
-                      carrier.write(file, input);
-                      carrier.onFilesChanged();
-                      carrier.visit(base);
-                      assertThat(carrier.files()).isEmpty();
-                    }),
-                Fuzzer.cases() / 4));
+    intact.forEach((file, sample) ->
+        Fuzzer.test(
+            new Fuzzer.Target(
+                "parcel file",
+                List.of(sample),
+                Fuzzer.NoRefusal.class,
+                input -> {
+                  carrier.write(file, input);
+                  carrier.onFilesChanged();
+                  carrier.visit(base);
+                  assertThat(carrier.files()).isEmpty();
+                }),
+            Fuzzer.cases() / 4));
     assertThat(atBase.received).hasSameElementsAs(RANGES);
   }
 
@@ -88,13 +87,12 @@ class ParcelFuzzTest {
               input ->
                   SignedParcel.read(
                           real.stored().toBuilder().setLabel(ByteString.copyFrom(input)).build())
-                      .ifPresent(
-                          parcel -> {
-                            assertThat(parcel.parcel().size())
-                                .isBetween(0, SignedParcel.CONTENT_BYTES_MAX);
-                            assertThat(base.signer.isSignedBy(station.member, parcel))
-                                .isEqualTo(parcel.equals(real));
-                          })));
+                      .ifPresent(parcel -> {
+                        assertThat(parcel.parcel().size())
+                            .isBetween(0, SignedParcel.CONTENT_BYTES_MAX);
+                        assertThat(base.signer.isSignedBy(station.member, parcel))
+                            .isEqualTo(parcel.equals(real));
+                      })));
     }
   }
 

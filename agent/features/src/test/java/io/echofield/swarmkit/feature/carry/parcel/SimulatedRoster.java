@@ -52,9 +52,8 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys, Sealing.Dec
 
   private void learnDeclarations(SimulatedRoster other) {
     Map.copyOf(other.declarations)
-        .forEach(
-            (member, all) ->
-                declarations.merge(member, all, (a, b) -> a.size() > b.size() ? a : b));
+        .forEach((member, all) ->
+            declarations.merge(member, all, (a, b) -> a.size() > b.size() ? a : b));
   }
 
   @Override

@@ -220,10 +220,8 @@ public final class SimulatedVan extends SimulatedCarrier {
     public Fetching fetch(Wanted wanted, Consumer<FetchResult> onEnd) {
       Served piece =
           served.stream()
-              .filter(
-                  one ->
-                      !one.reader().equals(wanted.source())
-                          && one.manifest().id().equals(wanted.id()))
+              .filter(one ->
+                  !one.reader().equals(wanted.source()) && one.manifest().id().equals(wanted.id()))
               .findAny()
               .orElseThrow();
       FileTree target = wanted.source().equals(host) ? tree : hostDisk;

@@ -140,17 +140,16 @@ class FetchTest {
     await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(2))
-        .until(
-            () -> {
-              now += 20;
-              long unused = downloads.step(now);
-              while (!answers.isEmpty() && !condition.getAsBoolean()) {
-                Content answer = answers.remove();
-                receivedBytes += answer instanceof Part part ? part.bytes().size() : 0;
-                downloads.take(download, answer, now);
-              }
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          now += 20;
+          long unused = downloads.step(now);
+          while (!answers.isEmpty() && !condition.getAsBoolean()) {
+            Content answer = answers.remove();
+            receivedBytes += answer instanceof Part part ? part.bytes().size() : 0;
+            downloads.take(download, answer, now);
+          }
+          return condition.getAsBoolean();
+        });
   }
 
   private void assertFetches(Bytes content) throws IOException {

@@ -142,12 +142,11 @@ class TransferCrashTest {
     atEachChange(
         seed,
         () -> {
-          retry(
-              () -> {
-                try (FileTree.Handle file = disk.openToWrite("maps/a", FileTree.PRIVATE)) {
-                  file.write(0, content);
-                }
-              });
+          retry(() -> {
+            try (FileTree.Handle file = disk.openToWrite("maps/a", FileTree.PRIVATE)) {
+              file.write(0, content);
+            }
+          });
           retry(() -> receive(put(1, "a", content), content));
           assertThat(disk.syncedFiles().get("maps/a")).isEqualTo(content);
         });
@@ -211,13 +210,12 @@ class TransferCrashTest {
           // A full disk fails the task. After a crash it stays open, and its source is away.
           boolean failed = !done && fault == Fault.FULL_DISK;
           boolean arrived = content.equals(disk.files().get("maps/a"));
-          retry(
-              () -> {
-                if (!done && !failed) {
-                  assertThat(download(later).end()).isEmpty();
-                }
-                receive(put(1, "a", earlierContent), earlierContent);
-              });
+          retry(() -> {
+            if (!done && !failed) {
+              assertThat(download(later).end()).isEmpty();
+            }
+            receive(put(1, "a", earlierContent), earlierContent);
+          });
           assertThat(disk.syncedFiles().get("maps/a"))
               .isEqualTo(arrived ? content : earlierContent);
         });
@@ -388,12 +386,11 @@ class TransferCrashTest {
   private void assertCleansUp() throws IOException {
     for (int i = 0; i < 2; i++) {
       cutPower();
-      retry(
-          () -> {
-            for (TaskId task : spool.tasks()) {
-              destinations.cleanUp(task, Optional.empty());
-            }
-          });
+      retry(() -> {
+        for (TaskId task : spool.tasks()) {
+          destinations.cleanUp(task, Optional.empty());
+        }
+      });
     }
     assertThat(disk.entries("maps")).containsExactly("maps/deep");
     assertThat(disk.entries("maps/deep")).isEmpty();

@@ -61,12 +61,11 @@ class ClaimTest {
     }
     swarm.run(MINUTE);
     assertThat(tasks)
-        .allSatisfy(
-            task -> {
-              assertThat(runs(swarm, task)).isEqualTo(1);
-              assertThat(view(swarm.node(0), task).status()).isEqualTo(TaskStatus.DONE);
-              assertThat(view(swarm.node(0), task).doubleRun()).isFalse();
-            });
+        .allSatisfy(task -> {
+          assertThat(runs(swarm, task)).isEqualTo(1);
+          assertThat(view(swarm.node(0), task).status()).isEqualTo(TaskStatus.DONE);
+          assertThat(view(swarm.node(0), task).doubleRun()).isFalse();
+        });
     assertThat(swarm.nodes())
         .filteredOn(node -> !node.executedJobs.isEmpty())
         .hasSizeGreaterThan(1);

@@ -394,11 +394,10 @@ class ContinuityTest {
       for (int i = 0; i < 10; i++) {
         node.add(swarm.node(1), "noop");
         cell.retainedOf(node)
-            .forEach(
-                (channel, frame) -> {
-                  node.receive(cell, channel, node.id(), false, frame);
-                  node.receive(cell, channel, node.id(), true, frame);
-                });
+            .forEach((channel, frame) -> {
+              node.receive(cell, channel, node.id(), false, frame);
+              node.receive(cell, channel, node.id(), true, frame);
+            });
         swarm.run(11_000);
       }
       node.restart();

@@ -130,12 +130,11 @@ class NamedReadingsTest {
     base.cells().add(narrow);
     List<Reading> large =
         IntStream.range(0, 11)
-            .mapToObj(
-                i ->
-                    new Reading(
-                        "x".repeat(30) + (10 + i),
-                        Long.MAX_VALUE,
-                        i < 8 ? HealthState.OK : HealthState.DEGRADED))
+            .mapToObj(i ->
+                new Reading(
+                    "x".repeat(30) + (10 + i),
+                    Long.MAX_VALUE,
+                    i < 8 ? HealthState.OK : HealthState.DEGRADED))
             .toList();
     for (int i = 0; i < 10; i++) {
       VirtualNode station = station("station-" + i, hq);

@@ -240,15 +240,14 @@ class WantPlanTest {
     Map<LinkSession, Long> soon = new LinkedHashMap<>();
     soon.put(LinkSessions.alone(), 300L);
     soon.put(LinkSessions.alone(LinkLimits.radio(200, 60)), 10_000L);
-    soon.forEach(
-        (link, millis) -> {
-          link.wants.onPeerHead(item(1), true, 0);
-          while (link.wants.dueMono() < MessageSender.NEVER) {
-            link.wants.buildRequest(link.wants.dueMono());
-          }
-          link.wants.retrySoon(1_000_000);
-          assertThat(link.wants.dueMono()).isEqualTo(1_000_000 + millis);
-        });
+    soon.forEach((link, millis) -> {
+      link.wants.onPeerHead(item(1), true, 0);
+      while (link.wants.dueMono() < MessageSender.NEVER) {
+        link.wants.buildRequest(link.wants.dueMono());
+      }
+      link.wants.retrySoon(1_000_000);
+      assertThat(link.wants.dueMono()).isEqualTo(1_000_000 + millis);
+    });
   }
 
   @Test

@@ -87,12 +87,11 @@ public final class Salvage {
             new Scrubber(disk, false, flipped -> {}).treatUnreadableAsDamaged(),
             (number, payload) ->
                 decodeWrites(batchCodec, payload)
-                    .forEach(
-                        write -> {
-                          if (write instanceof Write.Append append) {
-                            foundEntries.add(append.stored());
-                          }
-                        }));
+                    .forEach(write -> {
+                      if (write instanceof Write.Append append) {
+                        foundEntries.add(append.stored());
+                      }
+                    }));
     store();
   }
 

@@ -64,15 +64,11 @@ public final class MapDbLedger implements LedgerReader {
 
   @Override
   public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> loadedByArrival) {
-    return guard.read(
-        tables ->
-            Arrays.stream(tables.live(key))
-                .mapToObj(
-                    at ->
-                        loadedByArrival.containsKey(at)
-                            ? loadedByArrival.get(at)
-                            : tables.entry(at))
-                .toList());
+    return guard.read(tables ->
+        Arrays.stream(tables.live(key))
+            .mapToObj(
+                at -> loadedByArrival.containsKey(at) ? loadedByArrival.get(at) : tables.entry(at))
+            .toList());
   }
 
   @Override

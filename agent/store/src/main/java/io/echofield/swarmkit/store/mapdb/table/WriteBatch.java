@@ -86,14 +86,13 @@ public final class WriteBatch {
     appends.forEach(append -> tables.append(append.stored()));
     removals.forEach(remove -> remove.arrivals().forEach(tables::remove));
     liveArrivals.forEach(tables::putLive);
-    stateWriteByKey.forEach(
-        (key, write) -> {
-          if (isRemoval(write)) {
-            tables.removeState(key);
-          } else {
-            tables.putState(key, codec.encode(List.of(write)).toArray());
-          }
-        });
+    stateWriteByKey.forEach((key, write) -> {
+      if (isRemoval(write)) {
+        tables.removeState(key);
+      } else {
+        tables.putState(key, codec.encode(List.of(write)).toArray());
+      }
+    });
   }
 
   private static Optional<String> validateAppend(
@@ -116,15 +115,14 @@ public final class WriteBatch {
       InvalidWritePolicy policy) {
     return live.entries().stream()
         .sorted()
-        .mapToLong(
-            id -> {
-              Long known = arrivalByNewId.get(id);
-              long arrival = known != null ? known : tables.arrivalOfStored(id);
-              if (arrival == 0) {
-                handleInvalid(policy, "entry " + id + " cannot be live: it is not stored");
-              }
-              return arrival;
-            })
+        .mapToLong(id -> {
+          Long known = arrivalByNewId.get(id);
+          long arrival = known != null ? known : tables.arrivalOfStored(id);
+          if (arrival == 0) {
+            handleInvalid(policy, "entry " + id + " cannot be live: it is not stored");
+          }
+          return arrival;
+        })
         .filter(arrival -> arrival != 0)
         .toArray();
   }

@@ -64,21 +64,20 @@ final class EntriesCheck {
   private void checkIndexed(StoredEntry stored) {
     Entry entry = stored.entry();
     long arrival = stored.arrival();
-    view.read(
-        tables -> {
-          LayeredCells cells = tables.cells();
-          if (tables.arrivalOf(entry.id()) != arrival) {
-            faults.add("entry " + entry.id(), "missing from the index of IDs");
-          }
-          if (cells.get(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival)) == null) {
-            faults.add("entry " + entry.id(), "missing from the index of logs");
-          }
-          Optional<TaskKey> task = entry.key();
-          if (task.isPresent() && cells.get(CellKeys.history(task.get(), arrival)) == null) {
-            faults.add("entry " + entry.id(), "missing from the history of its task");
-          }
-          return true;
-        });
+    view.read(tables -> {
+      LayeredCells cells = tables.cells();
+      if (tables.arrivalOf(entry.id()) != arrival) {
+        faults.add("entry " + entry.id(), "missing from the index of IDs");
+      }
+      if (cells.get(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival)) == null) {
+        faults.add("entry " + entry.id(), "missing from the index of logs");
+      }
+      Optional<TaskKey> task = entry.key();
+      if (task.isPresent() && cells.get(CellKeys.history(task.get(), arrival)) == null) {
+        faults.add("entry " + entry.id(), "missing from the history of its task");
+      }
+      return true;
+    });
   }
 
   /**
@@ -87,16 +86,15 @@ final class EntriesCheck {
    */
   private void checkSize(byte table, String name, long expected) {
     long indexed =
-        view.read(
-            tables -> {
-              long found = 0;
-              Iterator<Cell> cells = tables.cells().table(table);
-              while (cells.hasNext()) {
-                Cell cell = cells.next();
-                found += table == CellKeys.ID ? Tables.arrivals(cell).length : 1;
-              }
-              return found;
-            });
+        view.read(tables -> {
+          long found = 0;
+          Iterator<Cell> cells = tables.cells().table(table);
+          while (cells.hasNext()) {
+            Cell cell = cells.next();
+            found += table == CellKeys.ID ? Tables.arrivals(cell).length : 1;
+          }
+          return found;
+        });
     if (indexed != expected) {
       faults.add(
           "the index of " + name, Texts.format("found %d entries, expected %d", indexed, expected));

@@ -43,30 +43,28 @@ final class LiveCheck {
    */
   void check(LiveDigest digest, long totalEntries) {
     LiveDigest counted =
-        view.read(
-            tables -> {
-              long count = 0;
-              IdSum sum = IdSum.ZERO;
-              RosterEntries roster = RosterEntries.of(tables::history);
-              if (!roster.hasLiveList() && tables.live(TaskKey.ROSTER).length == 0) {
-                taskCount++;
-                count = roster.digest().count();
-                sum = roster.digest().sum();
-                checkedEntries = count;
-              }
-              Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
-              while (lists.hasNext()) {
-                Cell list = lists.next();
-                taskCount++;
-                for (EntryId id : check(tables, CellKeys.task(list.key()), Tables.live(list))) {
-                  sum = sum.plus(id);
-                  count++;
-                }
-                progress.report(
-                    "checking tasks", Math.min(checkedEntries, totalEntries), totalEntries);
-              }
-              return new LiveDigest(count, sum);
-            });
+        view.read(tables -> {
+          long count = 0;
+          IdSum sum = IdSum.ZERO;
+          RosterEntries roster = RosterEntries.of(tables::history);
+          if (!roster.hasLiveList() && tables.live(TaskKey.ROSTER).length == 0) {
+            taskCount++;
+            count = roster.digest().count();
+            sum = roster.digest().sum();
+            checkedEntries = count;
+          }
+          Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
+          while (lists.hasNext()) {
+            Cell list = lists.next();
+            taskCount++;
+            for (EntryId id : check(tables, CellKeys.task(list.key()), Tables.live(list))) {
+              sum = sum.plus(id);
+              count++;
+            }
+            progress.report("checking tasks", Math.min(checkedEntries, totalEntries), totalEntries);
+          }
+          return new LiveDigest(count, sum);
+        });
     if (!counted.equals(digest)) {
       faults.add(
           "the digest of live entries",

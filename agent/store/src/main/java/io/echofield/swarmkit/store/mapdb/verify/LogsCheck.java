@@ -122,12 +122,11 @@ final class LogsCheck {
    * branches of a fork stay together.
    */
   private List<StoredEntry> page(LogId log, long from) {
-    return view.read(
-        tables -> {
-          List<StoredEntry> first = tables.log(log, from, Entry.SEQ_MAX, 1);
-          long start = first.isEmpty() ? from : first.get(0).entry().seq();
-          return tables.log(log, start, start + PAGE_ENTRIES - 1, Integer.MAX_VALUE);
-        });
+    return view.read(tables -> {
+      List<StoredEntry> first = tables.log(log, from, Entry.SEQ_MAX, 1);
+      long start = first.isEmpty() ? from : first.get(0).entry().seq();
+      return tables.log(log, start, start + PAGE_ENTRIES - 1, Integer.MAX_VALUE);
+    });
   }
 
   private void check(LogId log, HeadSig proof, Bytes chain) {

@@ -216,14 +216,12 @@ final class StoreCareTest {
       store.open();
       writeUntilRuns(store, Tiers.WIDTH - 1);
       List<Thread> reopening = new ArrayList<>();
-      assertThatThrownBy(
-              () ->
-                  store.compact(
-                      (doing, done, total) -> {
-                        if (reopening.isEmpty() && done > total / 2) {
-                          reopening.add(reopen(store));
-                        }
-                      }))
+      assertThatThrownBy(() ->
+              store.compact((doing, done, total) -> {
+                if (reopening.isEmpty() && done > total / 2) {
+                  reopening.add(reopen(store));
+                }
+              }))
           .isInstanceOf(StoreException.class)
           .hasMessageContaining("was closed during compaction");
       reopening.get(0).join();
@@ -238,15 +236,14 @@ final class StoreCareTest {
    */
   private static Thread reopen(MapDbStore store) {
     Thread thread =
-        new Thread(
-            () -> {
-              store.close();
-              try {
-                store.open();
-              } catch (StoreException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        new Thread(() -> {
+          store.close();
+          try {
+            store.open();
+          } catch (StoreException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     thread.start();
     while (thread.getState() != Thread.State.WAITING) {
       Thread.onSpinWait();

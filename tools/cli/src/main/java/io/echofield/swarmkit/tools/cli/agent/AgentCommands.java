@@ -117,10 +117,9 @@ public final class AgentCommands {
           .fold(
               loaded -> AgentChoice.unknownNodeFailure(globals, loaded),
               faulty -> Optional.<Failure>empty())
-          .orElseGet(
-              () ->
-                  AgentChoice.notFound(
-                      "no such agent is running", "find it with ps -C java, or select it with -n"));
+          .orElseGet(() ->
+              AgentChoice.notFound(
+                  "no such agent is running", "find it with ps -C java, or select it with -n"));
     }
 
     private static boolean awaitExit(RunningAgent agent, long endNanos)

@@ -180,11 +180,10 @@ final class AgentProcess {
 
   /** Makes SIGTERM and Ctrl-C stop the node cleanly, with exit code 0. */
   private StopHook stopOnSignal() {
-    return StopHook.of(
-        () -> {
-          stop();
-          Runtime.getRuntime().halt(Exit.OK);
-        });
+    return StopHook.of(() -> {
+      stop();
+      Runtime.getRuntime().halt(Exit.OK);
+    });
   }
 
   /** Stops the node. Waits for a start or stop in progress, which must not be interrupted. */
@@ -204,16 +203,15 @@ final class AgentProcess {
   private void reportRunningOrEnd(
       Agent running, CompletableFuture<?> brokerStart, CompletableFuture<Optional<Throwable>> end) {
     CompletableFuture<?> unused =
-        brokerStart.whenComplete(
-            (endpoints, thrown) -> {
-              Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-              if (cause instanceof BrokerException broker
-                  && broker.reason() != BrokerException.Reason.FAILED) {
-                end.complete(Optional.of(cause));
-              } else {
-                reportRunning(running);
-              }
-            });
+        brokerStart.whenComplete((endpoints, thrown) -> {
+          Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+          if (cause instanceof BrokerException broker
+              && broker.reason() != BrokerException.Reason.FAILED) {
+            end.complete(Optional.of(cause));
+          } else {
+            reportRunning(running);
+          }
+        });
   }
 
   private static void endWithStdin(CompletableFuture<Optional<Throwable>> end) {

@@ -245,11 +245,10 @@ public final class DoctorCommand extends Subcommand {
     String start =
         loaded
             .map(known -> StartAdvice.command(globals, known.settings()))
-            .orElseGet(
-                () ->
-                    service
-                        ? ServiceNode.startCommand()
-                        : StartAdvice.GENERIC_COMMAND + AgentChoice.nodeOptions(globals));
+            .orElseGet(() ->
+                service
+                    ? ServiceNode.startCommand()
+                    : StartAdvice.GENERIC_COMMAND + AgentChoice.nodeOptions(globals));
     boolean isNew = folder.filter(Files::notExists).isPresent();
     diagnoses.add(
         new Diagnosis(

@@ -80,10 +80,9 @@ final class ServiceNotifier implements AutoCloseable {
   static Optional<ServiceNotifier> of(Map<String, String> environment) {
     return Optional.ofNullable(environment.get(SOCKET))
         .filter(socket -> !socket.isEmpty())
-        .map(
-            socket ->
-                new ServiceNotifier(
-                    socket, keepAliveMicros(environment, ProcessHandle.current().pid())));
+        .map(socket ->
+            new ServiceNotifier(
+                socket, keepAliveMicros(environment, ProcessHandle.current().pid())));
   }
 
   /**
@@ -105,12 +104,11 @@ final class ServiceNotifier implements AutoCloseable {
    */
   void notifyReady(String status, Supplier<CompletableFuture<Boolean>> livenessCheck) {
     send("READY=1", "STATUS=" + status);
-    keepAliveMicros.ifPresent(
-        micros -> {
-          WatchdogFeeder watchdog = new WatchdogFeeder(livenessCheck, () -> send("WATCHDOG=1"));
-          Future<?> unused =
-              executor.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
-        });
+    keepAliveMicros.ifPresent(micros -> {
+      WatchdogFeeder watchdog = new WatchdogFeeder(livenessCheck, () -> send("WATCHDOG=1"));
+      Future<?> unused =
+          executor.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
+    });
   }
 
   /** Reports that the node begins to stop. */

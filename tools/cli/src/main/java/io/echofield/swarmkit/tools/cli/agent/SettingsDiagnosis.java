@@ -58,10 +58,8 @@ final class SettingsDiagnosis {
   /** Returns all settings, one per line, with their origins. */
   static String text(AnswerFields answer) {
     return answer.docs("settings").stream()
-        .map(
-            one ->
-                "%s: %s  # %s%n"
-                    .formatted(one.text("setting"), one.text("value"), one.text("from")))
+        .map(one ->
+            "%s: %s  # %s%n".formatted(one.text("setting"), one.text("value"), one.text("from")))
         .collect(Collectors.joining());
   }
 }

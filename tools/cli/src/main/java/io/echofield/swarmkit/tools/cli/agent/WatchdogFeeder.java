@@ -31,12 +31,11 @@ final class WatchdogFeeder {
       pendingCheck =
           livenessCheck
               .get()
-              .thenAccept(
-                  alive -> {
-                    if (alive) {
-                      keepAlive.run();
-                    }
-                  });
+              .thenAccept(alive -> {
+                if (alive) {
+                  keepAlive.run();
+                }
+              });
     }
   }
 }

@@ -166,19 +166,17 @@ public final class ConfigAcceptCommand extends Subcommand {
             .orElseGet(() -> ActiveSettings.ofFiles(AgentChoice.selectedSettings(globals), false));
     return new AnswerFields(settings)
         .docs("settings").stream()
-            .filter(
-                one ->
-                    RELEVANT_SETTINGS
-                        .matcher(one.text("setting") + "=" + one.text("value"))
-                        .lookingAt())
+            .filter(one ->
+                RELEVANT_SETTINGS
+                    .matcher(one.text("setting") + "=" + one.text("value"))
+                    .lookingAt())
             .filter(one -> !List.of("", "false").contains(one.text("value")))
             .filter(one -> !one.text("from").startsWith(file.path().toString()))
-            .map(
-                one ->
-                    new Row()
-                        .with("setting", one.text("setting"))
-                        .with("value", one.text("value"))
-                        .with("from", one.text("from")))
+            .map(one ->
+                new Row()
+                    .with("setting", one.text("setting"))
+                    .with("value", one.text("value"))
+                    .with("from", one.text("from")))
             .toList();
   }
 

@@ -213,12 +213,11 @@ final class FileImport {
     row.put("good", checked.extent().isIntact());
     checked
         .error()
-        .ifPresent(
-            fault -> {
-              row.put("fault", fault.reason());
-              row.put("fault_byte", fault.offset());
-              row.put("good_bytes", checked.extent().validBytes());
-            });
+        .ifPresent(fault -> {
+          row.put("fault", fault.reason());
+          row.put("fault_byte", fault.offset());
+          row.put("good_bytes", checked.extent().validBytes());
+        });
     if (shouldImport) {
       BundleImporter.ImportResult taken = importer.take(checked);
       row.put("entries", taken.entries());

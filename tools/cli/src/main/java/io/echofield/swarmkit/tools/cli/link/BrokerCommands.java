@@ -92,12 +92,11 @@ public final class BrokerCommands {
       StopHook hook = StopHook.of(() -> stop(broker));
       try {
         BrokerEndpoints endpoints =
-            broker.start(
-                state ->
-                    globals
-                        .terminal()
-                        .err()
-                        .println("echofield: broker " + state.name().toLowerCase(Locale.ROOT)));
+            broker.start(state ->
+                globals
+                    .terminal()
+                    .err()
+                    .println("echofield: broker " + state.name().toLowerCase(Locale.ROOT)));
         printAddress(endpoints, settings.topicRoot());
       } catch (BrokerException e) {
         hook.close();

@@ -89,13 +89,12 @@ public final class LinkShareCommand extends Subcommand {
     doc.texts("dropped").stream()
         .map(LinkShareCommand::withoutPin)
         .filter(listed::contains)
-        .forEach(
-            url ->
-                lines.addAll(
-                    Paragraph.lines(
-                        url
-                            + " now expects another key. The default, without ?pin=KEY, is the"
-                            + " base's key.")));
+        .forEach(url ->
+            lines.addAll(
+                Paragraph.lines(
+                    url
+                        + " now expects another key. The default, without ?pin=KEY, is the"
+                        + " base's key.")));
     addNodeSentence(lines, doc, "applied", "Received by %s.");
     addNodeSentence(
         lines,

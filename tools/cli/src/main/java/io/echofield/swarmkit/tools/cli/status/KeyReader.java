@@ -32,9 +32,8 @@ final class KeyReader implements AutoCloseable {
    */
   static KeyReader open(InputStream in, boolean isTerminal) {
     Optional<String> savedSettings = isTerminal ? Stty.run("-g") : Optional.empty();
-    savedSettings.ifPresent(
-        saved ->
-            Stty.run("-icanon", "-echo", "min", "0", "time", "" + WAIT_TENTHS, "susp", "undef"));
+    savedSettings.ifPresent(saved ->
+        Stty.run("-icanon", "-echo", "min", "0", "time", "" + WAIT_TENTHS, "susp", "undef"));
     return new KeyReader(in, savedSettings);
   }
 

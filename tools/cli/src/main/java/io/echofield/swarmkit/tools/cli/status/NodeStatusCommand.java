@@ -75,12 +75,11 @@ public final class NodeStatusCommand extends Subcommand {
       new LastRun(Path.of(status.dataDir()))
           .diagnosis(System.currentTimeMillis())
           .filter(exit -> exit.verdict() == Diagnosis.Verdict.FIX)
-          .map(
-              exit ->
-                  List.of(
-                      "",
-                      "echofield: " + exit.found(),
-                      "  see: echofield doctor" + AgentChoice.nodeOptions(globals)))
+          .map(exit ->
+              List.of(
+                  "",
+                  "echofield: " + exit.found(),
+                  "  see: echofield doctor" + AgentChoice.nodeOptions(globals)))
           .ifPresent(lines -> HintPrinter.print(globals, lines));
     }
   }

@@ -89,11 +89,10 @@ public final class OpenCommand extends Subcommand {
     boolean withQrCode = globals.terminal().outIsTerminal() && !print;
     return request("page.login")
         .with("name", name != null ? name : user)
-        .print(
-            (doc, colours, now) -> {
-              HintPrinter.print(globals, Paragraph.lines(explanation(doc)));
-              return LoginFormatter.link(doc, colours, withQrCode);
-            });
+        .print((doc, colours, now) -> {
+          HintPrinter.print(globals, Paragraph.lines(explanation(doc)));
+          return LoginFormatter.link(doc, colours, withQrCode);
+        });
   }
 
   private static String explanation(AnswerFields answer) {

@@ -84,12 +84,11 @@ public final class AbsenceCommands {
     }
     Instant found =
         PointInTime.parse(text, now)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        Exit.USAGE,
-                        "--until: \"" + text + "\" is not a time",
-                        PointInTime.advice(text)));
+            .orElseThrow(() ->
+                new Failure(
+                    Exit.USAGE,
+                    "--until: \"" + text + "\" is not a time",
+                    PointInTime.advice(text)));
     String exact = ReturnTimeFormat.formatFull(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(

@@ -184,12 +184,11 @@ public final class JoinCommand extends Subcommand {
     Surroundings user = Surroundings.ofThisProcess();
     return RELATIVE_FILE
         .matcher(link)
-        .replaceAll(
-            found -> {
-              Path base = found.group(2) == null ? user.workingFolder() : user.homeFolder();
-              String escaped = base.toString().replace("%", "%25").replace("&", "%26");
-              return Matcher.quoteReplacement(found.group(1) + escaped + "/");
-            });
+        .replaceAll(found -> {
+          Path base = found.group(2) == null ? user.workingFolder() : user.homeFolder();
+          String escaped = base.toString().replace("%", "%25").replace("&", "%26");
+          return Matcher.quoteReplacement(found.group(1) + escaped + "/");
+        });
   }
 
   private static String folderLink(Path path) {

@@ -52,9 +52,8 @@ public final class SwarmCommands {
           .with("node", node)
           .require(AgentRequirement.RESTART)
           .withDryRunText("make " + node + " an operator")
-          .print(
-              (doc, colours, now) ->
-                  SwarmFormatter.formatNewOperator(doc.as(OperatorAppointed.class)));
+          .print((doc, colours, now) ->
+              SwarmFormatter.formatNewOperator(doc.as(OperatorAppointed.class)));
     }
   }
 

@@ -49,9 +49,8 @@ public final class SwarmKeepCommand extends Subcommand {
   public Integer call() throws InterruptedException {
     if (tasks == null) {
       return request(CALL)
-          .print(
-              (doc, colours, now) ->
-                  SwarmFormatter.retention(doc.as(RetentionState.class), colours));
+          .print((doc, colours, now) ->
+              SwarmFormatter.retention(doc.as(RetentionState.class), colours));
     }
     long number = parse(tasks);
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {

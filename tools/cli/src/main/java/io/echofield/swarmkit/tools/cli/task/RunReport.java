@@ -78,9 +78,8 @@ public final class RunReport {
     return Optional.of(agent.call("task.show", Map.of("id", idPrefix)))
         .filter(answer -> !answer.isError())
         .map(answer -> AnswerFields.of(answer).as(TaskShow.class).row())
-        .filter(
-            task ->
-                RemoteCommands.isRemoteCommand(new ActionName(task.action()), task.parameters()))
+        .filter(task ->
+            RemoteCommands.isRemoteCommand(new ActionName(task.action()), task.parameters()))
         .map(task -> new RunReport(globals, agent, task.id(), true).awaitEnd());
   }
 

@@ -138,9 +138,8 @@ public final class TaskCommands {
     @Override
     protected List<?> newRows(List<?> rows) {
       return rows.stream()
-          .filter(
-              row ->
-                  row instanceof Map<?, ?> task && isShown(JsonRecords.read(TaskRow.class, task)))
+          .filter(row ->
+              row instanceof Map<?, ?> task && isShown(JsonRecords.read(TaskRow.class, task)))
           .toList();
     }
 
@@ -223,9 +222,8 @@ public final class TaskCommands {
     final int change(AgentRequest request, String change, String resultText) {
       return request
           .withDryRunText(change + " task " + id)
-          .print(
-              (doc, colours, now) ->
-                  TaskFormatter.formatChanged(resultText, doc.as(TaskChanged.class), id));
+          .print((doc, colours, now) ->
+              TaskFormatter.formatChanged(resultText, doc.as(TaskChanged.class), id));
     }
   }
 

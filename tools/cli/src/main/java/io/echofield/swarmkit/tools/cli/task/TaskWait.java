@@ -116,12 +116,11 @@ public final class TaskWait {
     return task.machines().isEmpty() && task.row().status() != ReportedStatus.RUNNING
         ? Paragraph.lines(task.row().why())
         : task.allMachines().stream()
-            .filter(
-                one ->
-                    one.status() == ReportedStatus.WAITING
-                        && one.reachable()
-                        && one.id().isPresent()
-                        && !one.text().isEmpty())
+            .filter(one ->
+                one.status() == ReportedStatus.WAITING
+                    && one.reachable()
+                    && one.id().isPresent()
+                    && !one.text().isEmpty())
             .map(one -> one.node() + ": (" + one.text() + ")")
             .toList();
   }

@@ -35,14 +35,13 @@ final class CarrierTexts {
     Table table = new Table(colours, "~CARRIES", ">SIZE", "~FROM", "~TO", "LOADED");
     load.items().stream()
         .limit(ROWS_MAX)
-        .forEach(
-            item ->
-                table.row(
-                    AcceptedFolders.nameOf(item.subject()),
-                    Texts.size(item.bytes()),
-                    item.from(),
-                    item.to(),
-                    item.since().map(time -> TimeText.age(time, now) + " ago").orElse("-")));
+        .forEach(item ->
+            table.row(
+                AcceptedFolders.nameOf(item.subject()),
+                Texts.size(item.bytes()),
+                item.from(),
+                item.to(),
+                item.since().map(time -> TimeText.age(time, now) + " ago").orElse("-")));
     List<String> lines = new ArrayList<>(table.linesOr());
     if (load.items().size() > ROWS_MAX) {
       lines.add("Not shown: " + (load.items().size() - ROWS_MAX) + "; -o json lists all.");

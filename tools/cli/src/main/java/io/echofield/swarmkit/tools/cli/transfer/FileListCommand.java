@@ -141,13 +141,12 @@ public final class FileListCommand extends Subcommand {
     List<String> lines = new ArrayList<>(sourcesAndTransfers(answer, colours, now));
     answer
         .carrying()
-        .ifPresent(
-            load -> {
-              if (!lines.isEmpty()) {
-                lines.add("");
-              }
-              lines.addAll(CarrierTexts.load(load, colours, now));
-            });
+        .ifPresent(load -> {
+          if (!lines.isEmpty()) {
+            lines.add("");
+          }
+          lines.addAll(CarrierTexts.load(load, colours, now));
+        });
     return lines;
   }
 
@@ -190,20 +189,19 @@ public final class FileListCommand extends Subcommand {
         .map(Map::values)
         .sorted(Comparator.comparing(tasks -> tasks.stream().noneMatch(FileListCommand::isOpen)))
         .limit(FILES_MAX)
-        .forEach(
-            tasks -> {
-              TransferRow first = tasks.iterator().next();
-              String name = fileName(first);
-              table.row(
-                  name,
-                  first.size().map(Texts::size).orElse("-"),
-                  first.file().isPresent() ? "to" : "from",
-                  formatStates(tasks, now));
-              tasks.stream()
-                  .filter(one -> one.status() == ReportedStatus.FAILED)
-                  .limit(1)
-                  .forEach(one -> notes.addAll(failureLines(name, one)));
-            });
+        .forEach(tasks -> {
+          TransferRow first = tasks.iterator().next();
+          String name = fileName(first);
+          table.row(
+              name,
+              first.size().map(Texts::size).orElse("-"),
+              first.file().isPresent() ? "to" : "from",
+              formatStates(tasks, now));
+          tasks.stream()
+              .filter(one -> one.status() == ReportedStatus.FAILED)
+              .limit(1)
+              .forEach(one -> notes.addAll(failureLines(name, one)));
+        });
     List<TransferRow> arrived =
         answer.transfers().stream()
             .filter(one -> one.arrived().isPresent())

@@ -68,15 +68,14 @@ final class HomeTable {
             .map(time -> LocalDate.ofInstant(Instant.parse(time), ZoneOffset.UTC))
             .orElse(LocalDate.MIN);
     return IntStream.range(days.files().size() - DAYS, days.files().size())
-        .mapToObj(
-            i -> {
-              if (i < 0) {
-                return " ";
-              } else if (days.files().get(i) + days.moved().map(all -> all.get(i)).orElse(0L) > 0) {
-                return "#";
-              }
-              return first.plusDays(i).isBefore(open) ? "_" : ".";
-            })
+        .mapToObj(i -> {
+          if (i < 0) {
+            return " ";
+          } else if (days.files().get(i) + days.moved().map(all -> all.get(i)).orElse(0L) > 0) {
+            return "#";
+          }
+          return first.plusDays(i).isBefore(open) ? "_" : ".";
+        })
         .collect(Collectors.joining());
   }
 

@@ -54,13 +54,12 @@ public final class RemoteDoctor {
     List<Diagnosis> diagnoses =
         RootCauses.demoteConsequences(
             AgentDiagnoses.of(answers, report.number("time")).stream()
-                .map(
-                    diagnosis ->
-                        checkClock(
-                            diagnosis,
-                            report.number("time"),
-                            requestMillis,
-                            System.currentTimeMillis()))
+                .map(diagnosis ->
+                    checkClock(
+                        diagnosis,
+                        report.number("time"),
+                        requestMillis,
+                        System.currentTimeMillis()))
                 .toList());
     Row document = Documents.of("doctor").with("node", node).with("running", true);
     if (diagnoses.stream().anyMatch(diagnosis -> !diagnosis.command().isEmpty())) {

@@ -161,10 +161,8 @@ final class TreeFetch {
 
     pack.output()
         .node()
-        .ifPresent(
-            name ->
-                noteMeteredLinks(
-                    fetch.check(TransferKind.GET, name, Map.of(Transfer.FOLDER, path))));
+        .ifPresent(name ->
+            noteMeteredLinks(fetch.check(TransferKind.GET, name, Map.of(Transfer.FOLDER, path))));
     commandToContinue =
         Optional.of(
             "echofield file get %s %s --to %s"

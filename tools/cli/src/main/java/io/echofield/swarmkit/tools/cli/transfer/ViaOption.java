@@ -58,12 +58,11 @@ public final class ViaOption {
     FileCheck.Via via =
         checked
             .via()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        Exit.USAGE,
-                        "this node runs an earlier release without --via",
-                        "upgrade it first"));
+            .orElseThrow(() ->
+                new Failure(
+                    Exit.USAGE,
+                    "this node runs an earlier release without --via",
+                    "upgrade it first"));
     if (!via.carries().orElse(true)) {
       HintPrinter.print(
           globals,

@@ -94,12 +94,11 @@ public final class CommandLineRun {
     root.setParameterExceptionHandler((thrown, typed) -> reportUsageError(globals, thrown));
     root.setExecutionExceptionHandler(
         (thrown, line, parsed) -> AnswerPrinter.handleException(globals, arguments, thrown));
-    root.setExecutionStrategy(
-        parsed -> {
-          RepeatedOptions.check(parsed);
-          return printHelpIfRequested(globals.terminal(), parsed)
-              .orElseGet(() -> runLast(globals, parsed));
-        });
+    root.setExecutionStrategy(parsed -> {
+      RepeatedOptions.check(parsed);
+      return printHelpIfRequested(globals.terminal(), parsed)
+          .orElseGet(() -> runLast(globals, parsed));
+    });
     int exit = root.execute(words.toArray(String[]::new));
     if (exit != Exit.OK) {
       warnOfOddCharacter(globals.terminal(), arguments);

@@ -166,16 +166,14 @@ public final class UpgradeCommand extends Subcommand {
     versionByNode = queryVersions(agent);
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
     upToDateNodes =
-        nodesMatching(
-            name ->
-                !unchecked && build.filter(it -> it.equals(versionByNode.get(name))).isPresent());
+        nodesMatching(name ->
+            !unchecked && build.filter(it -> it.equals(versionByNode.get(name))).isPresent());
     List<String> narrow =
-        nodesMatching(
-            name ->
-                !unchecked
-                    && !upToDateNodes.contains(name)
-                    && routeByNode.get(name) == TransferRoute.NARROW
-                    && !mayUseCarrier(name));
+        nodesMatching(name ->
+            !unchecked
+                && !upToDateNodes.contains(name)
+                && routeByNode.get(name) == TransferRoute.NARROW
+                && !mayUseCarrier(name));
     if (!upToDateNodes.isEmpty()) {
       // This check fails while an earlier rollout is active, in which a machine may still roll
       // back.

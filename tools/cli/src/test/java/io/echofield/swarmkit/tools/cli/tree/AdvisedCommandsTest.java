@@ -92,11 +92,8 @@ class AdvisedCommandsTest {
     String filled =
         FIELD
             .matcher(text)
-            .replaceAll(
-                field ->
-                    field.group(2) == null
-                        ? VALUES.getOrDefault(field.group(1), "x")
-                        : field.group(2));
+            .replaceAll(field ->
+                field.group(2) == null ? VALUES.getOrDefault(field.group(1), "x") : field.group(2));
     return Stream.of(filled.replaceAll("[\\[\\]]", ""), filled.replaceAll("\\[[^]]*]", ""))
         .flatMap(sentence -> COMMAND.matcher(sentence).results())
         .map(command -> command.group(1).replace("TIME", "2h").strip())

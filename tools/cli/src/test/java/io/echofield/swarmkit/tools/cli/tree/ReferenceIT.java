@@ -139,15 +139,14 @@ class ReferenceIT {
       assertThat(van.api().call("agent.pause", Map.of()).isError()).isFalse();
       assertThat(base.api().call("agent.pause", Map.of()).isError()).isFalse();
       await("all metrics have samples")
-          .untilAsserted(
-              () ->
-                  assertThat(scrape(base))
-                      .contains(
-                          "echofield_peer_age_seconds{",
-                          "echofield_peer_reading{",
-                          "echofield_problem{",
-                          "echofield_tasks{",
-                          "echofield_health_reading_state{"));
+          .untilAsserted(() ->
+              assertThat(scrape(base))
+                  .contains(
+                      "echofield_peer_age_seconds{",
+                      "echofield_peer_reading{",
+                      "echofield_problem{",
+                      "echofield_tasks{",
+                      "echofield_health_reading_state{"));
       assertPage("metrics.md", ReferencePages.metrics(scrape(base)));
     }
   }

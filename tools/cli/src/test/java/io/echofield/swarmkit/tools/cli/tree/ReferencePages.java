@@ -75,9 +75,8 @@ final class ReferencePages {
       String values =
           topic.keys().stream()
               .filter(defaults::containsKey)
-              .map(
-                  key ->
-                      "`" + (topic.keys().size() > 1 ? key + ": " : "") + defaults.get(key) + "`")
+              .map(key ->
+                  "`" + (topic.keys().size() > 1 ? key + ": " : "") + defaults.get(key) + "`")
               .collect(Collectors.joining(", "));
       page.append(values.isEmpty() ? "" : "Default: " + values + ".\n\n");
       page.append(topic.text()).append('\n');
@@ -99,9 +98,8 @@ final class ReferencePages {
       page.append(".\n");
       page.append(call.arguments().isEmpty() ? "" : table("argument", "type", "meaning"));
       call.arguments()
-          .forEach(
-              one ->
-                  page.append(row("`" + one.name() + "`", one.type().description(), one.help())));
+          .forEach(one ->
+              page.append(row("`" + one.name() + "`", one.type().description(), one.help())));
     }
     return page.toString();
   }
@@ -158,11 +156,8 @@ final class ReferencePages {
   private static String plain(String form) {
     return FIELD
         .matcher(form)
-        .replaceAll(
-            field ->
-                Matcher.quoteReplacement(
-                    field.group(2) == null
-                        ? field.group(1).toUpperCase(Locale.ROOT)
-                        : field.group(2)));
+        .replaceAll(field ->
+            Matcher.quoteReplacement(
+                field.group(2) == null ? field.group(1).toUpperCase(Locale.ROOT) : field.group(2)));
   }
 }

@@ -112,9 +112,8 @@ final class Radio {
     }
     packet
         .frame()
-        .ifPresent(
-            frame ->
-                mesh.cell().onRadioFrame(node, frame.channel(), frame.writer(), frame.bytes()));
+        .ifPresent(frame ->
+            mesh.cell().onRadioFrame(node, frame.channel(), frame.writer(), frame.bytes()));
   }
 
   /** Tries to send the first packet some random slots after this delay. */

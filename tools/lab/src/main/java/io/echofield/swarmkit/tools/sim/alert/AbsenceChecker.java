@@ -185,9 +185,8 @@ final class AbsenceChecker {
   private static boolean isAbsenceReported(Station sender, Station subject, long missingMillis) {
     return sender.watch.alertIndex().incidents().stream()
         .filter(incident -> incident.kind().isAbsence())
-        .anyMatch(
-            incident ->
-                incident.coversMachine(
-                    subject.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
+        .anyMatch(incident ->
+            incident.coversMachine(
+                subject.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
   }
 }

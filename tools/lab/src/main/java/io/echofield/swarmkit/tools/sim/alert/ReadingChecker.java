@@ -48,11 +48,8 @@ final class ReadingChecker {
     if (alert.stage() == DueAlert.Stage.BACK) {
       if (informed
           && fault
-              .filter(
-                  each ->
-                      each.isActive()
-                          && !each.flaps()
-                          && now - each.sinceMillis() > DETECTION_MILLIS)
+              .filter(each ->
+                  each.isActive() && !each.flaps() && now - each.sinceMillis() > DETECTION_MILLIS)
               .isPresent()) {
         violations.report(sender, "wrongly reported that " + name + " recovered");
       }
@@ -115,10 +112,9 @@ final class ReadingChecker {
         && sender.watch.alertIndex().incidents().stream()
             .filter(each -> each.kind() == Kind.CRITICAL)
             .filter(each -> Incident.readings(each.subject()).contains(reading))
-            .noneMatch(
-                each ->
-                    each.coversMachine(
-                        subject.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
+            .noneMatch(each ->
+                each.coversMachine(
+                    subject.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
       violations.report(sender, "did not report " + reading + " of " + subject.node.id());
     }
   }

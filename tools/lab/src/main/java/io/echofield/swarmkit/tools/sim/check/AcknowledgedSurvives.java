@@ -52,12 +52,11 @@ final class AcknowledgedSurvives extends Checker {
 
   @Override
   public void onProcessStart(VirtualNode node) {
-    holderByAcknowledgedEntry.forEach(
-        (id, author) -> {
-          if (author.equals(node) && !node.store().reader().contains(id)) {
-            reportViolation(node, "started without entry " + id + ", which it had acknowledged");
-          }
-        });
+    holderByAcknowledgedEntry.forEach((id, author) -> {
+      if (author.equals(node) && !node.store().reader().contains(id)) {
+        reportViolation(node, "started without entry " + id + ", which it had acknowledged");
+      }
+    });
   }
 
   @Override

@@ -43,12 +43,11 @@ final class BoundRunsOnce extends Checker {
 
   private static boolean isStartDurable(VirtualNode node, Job.RunAction job) {
     return node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE).stream()
-        .anyMatch(
-            stored ->
-                stored.entry().author().equals(node.author())
-                    && stored.entry().body() instanceof Body.Life life
-                    && life.phase() == Phase.RUNNING
-                    && life.gen() == job.gen()
-                    && life.term() == job.term());
+        .anyMatch(stored ->
+            stored.entry().author().equals(node.author())
+                && stored.entry().body() instanceof Body.Life life
+                && life.phase() == Phase.RUNNING
+                && life.gen() == job.gen()
+                && life.term() == job.term());
   }
 }

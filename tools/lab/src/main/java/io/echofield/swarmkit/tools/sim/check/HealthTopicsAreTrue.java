@@ -183,9 +183,8 @@ final class HealthTopicsAreTrue extends Checker {
     return simulation().running().stream()
         .filter(node -> node.id().equals(document.get().via().orElse(topic.node().id())))
         .filter(node -> !writers.contains(node) && !shown.equals(OFFLINE))
-        .anyMatch(
-            node ->
-                topic.cell().isReachedBy(node) && listedState(node, topic.node()).equals(shown));
+        .anyMatch(node ->
+            topic.cell().isReachedBy(node) && listedState(node, topic.node()).equals(shown));
   }
 
   private static Optional<HealthDocument> document(Topic topic) {

@@ -45,9 +45,8 @@ final class NoDoubleSeq extends Checker {
     if (!shown) {
       incarnations.merge(node.number(), 1, Integer::sum);
     }
-    durableEntries.removeIf(
-        id ->
-            simulation().nodes().values().stream().noneMatch(n -> n.store().reader().contains(id)));
+    durableEntries.removeIf(id ->
+        simulation().nodes().values().stream().noneMatch(n -> n.store().reader().contains(id)));
   }
 
   @Override

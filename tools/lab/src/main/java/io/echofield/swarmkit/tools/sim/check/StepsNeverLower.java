@@ -91,12 +91,11 @@ final class StepsNeverLower extends Checker {
         && held.stream()
             .map(StoredEntry::entry)
             .filter(entry -> entry.author().equals(node.author()))
-            .anyMatch(
-                entry ->
-                    entry.body() instanceof Body.Life start
-                        && start.phase().isStarted()
-                        && start.gen() == life.gen()
-                        && start.term() == life.term());
+            .anyMatch(entry ->
+                entry.body() instanceof Body.Life start
+                    && start.phase().isStarted()
+                    && start.gen() == life.gen()
+                    && start.term() == life.term());
   }
 
   private static String describeStep(Body.Life life) {

@@ -144,11 +144,10 @@ final class WorkIsDone extends Checker {
     return node.store().reader().live(task.id().key()).stream()
         .map(StoredEntry::entry)
         .filter(entry -> entry.log().equals(ownLog(node)))
-        .anyMatch(
-            entry ->
-                entry.body() instanceof Body.Life life
-                    && life.gen() == task.gen()
-                    && life.term() == task.term());
+        .anyMatch(entry ->
+            entry.body() instanceof Body.Life life
+                && life.gen() == task.gen()
+                && life.term() == task.term());
   }
 
   private static LogId ownLog(VirtualNode node) {

@@ -83,12 +83,11 @@ final class Eavesdropper {
   private Stream<Message> read(Bytes frame, IntPredicate versions) {
     return readers.values().stream()
         .filter(reader -> versions.test(reader.keyVersion()))
-        .flatMap(
-            reader ->
-                reader
-                    .codec()
-                    .decode(frame)
-                    .fold(read -> Stream.of(read.message()), reason -> Stream.empty()));
+        .flatMap(reader ->
+            reader
+                .codec()
+                .decode(frame)
+                .fold(read -> Stream.of(read.message()), reason -> Stream.empty()));
   }
 
   private static Stream<Entry> entries(Message message) {

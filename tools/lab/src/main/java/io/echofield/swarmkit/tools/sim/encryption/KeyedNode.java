@@ -156,14 +156,13 @@ public final class KeyedNode implements RosterPort {
             .filter(
                 other -> !other.equals(node) && swarm.random().nextDouble() >= cell.quality.loss())
             .map(peers)
-            .forEach(
-                peer ->
-                    peer.schedule(
-                        5,
-                        () -> {
-                          peer.router.onMessage(link, read);
-                          peer.afterCommit();
-                        }));
+            .forEach(peer ->
+                peer.schedule(
+                    5,
+                    () -> {
+                      peer.router.onMessage(link, read);
+                      peer.afterCommit();
+                    }));
       }
     }
   }

@@ -211,14 +211,13 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
             >= 0,
         "the station's result and health did not reach the base");
     criticalReportAtBase(station)
-        .ifPresent(
-            view -> {
-              long lastContactMillis = view.peer().orElseThrow().lastSeenWallMillis();
-              expect(
-                  lastContactMillis >= departureWallMillis - VISIT_MILLIS
-                      && lastContactMillis <= departureWallMillis + 2_000,
-                  "the relayed health report has the wrong age");
-            });
+        .ifPresent(view -> {
+          long lastContactMillis = view.peer().orElseThrow().lastSeenWallMillis();
+          expect(
+              lastContactMillis >= departureWallMillis - VISIT_MILLIS
+                  && lastContactMillis <= departureWallMillis + 2_000,
+              "the relayed health report has the wrong age");
+        });
     // Only a van that has missed the removal may connect to the removed node; the site checks that.
     expect(
         site.wasCalled(removedNodes.get(0)) || removedNodes.get(0).core().roster().version() == 1,
@@ -251,12 +250,11 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     return base.core()
         .board()
         .view(station.author(), base.wallMillis())
-        .filter(
-            view ->
-                view.peer()
-                    .flatMap(Peer::report)
-                    .filter(report -> report.state() == HealthState.CRITICAL)
-                    .isPresent());
+        .filter(view ->
+            view.peer()
+                .flatMap(Peer::report)
+                .filter(report -> report.state() == HealthState.CRITICAL)
+                .isPresent());
   }
 
   /** Kills the base silently, so that the vans notice only when their pings go unanswered. */

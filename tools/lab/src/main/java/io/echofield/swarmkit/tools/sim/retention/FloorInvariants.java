@@ -118,9 +118,8 @@ final class FloorInvariants implements SwarmWatcher {
   public void onRestore(VirtualNode node, boolean shown) {
     restoredAuthors.add(node.author());
     knownDone.remove(node);
-    acknowledgedEntries.removeIf(
-        entry ->
-            entry.author().equals(node.author()) && !node.store().reader().contains(entry.id()));
+    acknowledgedEntries.removeIf(entry ->
+        entry.author().equals(node.author()) && !node.store().reader().contains(entry.id()));
   }
 
   @Override
@@ -167,11 +166,10 @@ final class FloorInvariants implements SwarmWatcher {
         .filter(entry -> !all.contains(entry))
         .filter(entry -> !restoredAuthors.contains(entry.author()) || !isRescued(entry, all))
         .limit(1)
-        .forEach(
-            entry ->
-                reportViolation(
-                    "entry %d of log %s is in no ledger or archive: %s",
-                    entry.seq(), entry.log(), entry.body()));
+        .forEach(entry ->
+            reportViolation(
+                "entry %d of log %s is in no ledger or archive: %s",
+                entry.seq(), entry.log(), entry.body()));
   }
 
   /**
@@ -182,11 +180,10 @@ final class FloorInvariants implements SwarmWatcher {
     String task = lost.key().orElseThrow().toString();
     return all.stream()
         .filter(entry -> entry.author().equals(lost.author()))
-        .anyMatch(
-            entry ->
-                entry.body() instanceof Body.Create record
-                    ? record.spec().parameters().getOrDefault("task", "").startsWith(task)
-                    : entry.task().equals(lost.task()) && entry.body().equals(lost.body()));
+        .anyMatch(entry ->
+            entry.body() instanceof Body.Create record
+                ? record.spec().parameters().getOrDefault("task", "").startsWith(task)
+                : entry.task().equals(lost.task()) && entry.body().equals(lost.body()));
   }
 
   /**

@@ -413,12 +413,11 @@ public final class RetentionSchedule implements Tamper {
   private List<String> differences() {
     List<String> baseLines = swarm.node(0).state().lines().toList();
     return swarm.nodes().stream()
-        .flatMap(
-            node ->
-                node.state()
-                    .lines()
-                    .filter(line -> !baseLines.contains(line))
-                    .map(line -> node + ": " + line))
+        .flatMap(node ->
+            node.state()
+                .lines()
+                .filter(line -> !baseLines.contains(line))
+                .map(line -> node + ": " + line))
         .toList();
   }
 }

@@ -33,10 +33,9 @@ class IncidentsIT extends InLab {
       assertThat(table.stream().filter(line -> line.contains(StagedIncident.FAULT))).isEmpty();
       assertThat(post.messages())
           .extracting(AlertReceiver.Message::text)
-          .anyMatch(
-              text ->
-                  text.matches(
-                      "mast-1 has been silent since \\d\\d:\\d\\d, last heard over \\S+ #\\w{4}"))
+          .anyMatch(text ->
+              text.matches(
+                  "mast-1 has been silent since \\d\\d:\\d\\d, last heard over \\S+ #\\w{4}"))
           .anyMatch(text -> text.matches("mast-1 is back after .* #\\w{4}"));
     }
   }

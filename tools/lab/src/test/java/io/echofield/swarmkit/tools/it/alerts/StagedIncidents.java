@@ -151,22 +151,20 @@ final class StagedIncidents {
     AtomicReference<String> dead = new AtomicReference<>("");
     now().expect("mast-4", 1, 1);
     now().excuse("crash between answer and record");
-    post.beforeAnswer(
-        message -> {
-          if (dead.compareAndSet("", message.sender())) {
-            swarm.node(message.sender()).process().destroyForcibly();
-          }
-        });
+    post.beforeAnswer(message -> {
+      if (dead.compareAndSet("", message.sender())) {
+        swarm.node(message.sender()).process().destroyForcibly();
+      }
+    });
     kill("mast-4");
     told("mast-4");
     post.beforeAnswer(message -> {});
     String speaker = dead.get();
     now().allow(speaker);
     // The other one finds no record.
-    until(
-        () ->
-            messages("mast-4", Message::begins).stream()
-                .anyMatch(each -> !each.sender().equals(speaker)));
+    until(() ->
+        messages("mast-4", Message::begins).stream()
+            .anyMatch(each -> !each.sender().equals(speaker)));
     swarm.start("mast-4", speaker);
     back("mast-4");
   }
@@ -238,10 +236,9 @@ final class StagedIncidents {
     kill("mast-1");
     TimeUnit.SECONDS.sleep(8);
     swarm.bridge().cut();
-    until(
-        () ->
-            messages("mast-1", Message::begins).stream().map(Message::sender).distinct().count()
-                == AlertSwarm.SPEAKERS.size());
+    until(() ->
+        messages("mast-1", Message::begins).stream().map(Message::sender).distinct().count()
+            == AlertSwarm.SPEAKERS.size());
     swarm.bridge().heal();
     swarm.start("mast-1");
   }
@@ -257,17 +254,15 @@ final class StagedIncidents {
 
   /** Waits until people know on both ways that a machine is silent. */
   private void told(String machine) {
-    until(
-        () ->
-            messages(machine, Message::begins).stream().map(Message::channel).distinct().count()
-                == Channel.values().length);
+    until(() ->
+        messages(machine, Message::begins).stream().map(Message::channel).distinct().count()
+            == Channel.values().length);
   }
 
   private void back(String machine) {
-    until(
-        () ->
-            messages(machine, Message::ends).stream().map(Message::channel).distinct().count()
-                == Channel.values().length);
+    until(() ->
+        messages(machine, Message::ends).stream().map(Message::channel).distinct().count()
+            == Channel.values().length);
   }
 
   /** Waits; what was in vain shows in the table. */

@@ -123,31 +123,28 @@ class BrokerTableIT {
       double unused = pair.equalWithin(BACK_MAX);
       List<Double> seconds = new ArrayList<>();
       seconds.add(
-          pair.equalAfter(
-              () -> {
-                cable.cut();
-                pair.add();
-                cable.heal();
-              }));
+          pair.equalAfter(() -> {
+            cable.cut();
+            pair.add();
+            cable.heal();
+          }));
       seconds.add(pair.equalAfter(() -> replace(broker, cable, broker::stop, pair)));
       seconds.add(
-          pair.equalAfter(
-              () ->
-                  replace(
-                      broker,
-                      cable,
-                      () -> {
-                        broker.stop();
-                        broker.wipe();
-                      },
-                      pair)));
+          pair.equalAfter(() ->
+              replace(
+                  broker,
+                  cable,
+                  () -> {
+                    broker.stop();
+                    broker.wipe();
+                  },
+                  pair)));
       seconds.add(
-          pair.equalAfter(
-              () -> {
-                CompletableFuture<Void> load = CompletableFuture.runAsync(pair::add);
-                replace(broker, cable, broker::kill, pair);
-                load.join();
-              }));
+          pair.equalAfter(() -> {
+            CompletableFuture<Void> load = CompletableFuture.runAsync(pair::add);
+            replace(broker, cable, broker::kill, pair);
+            load.join();
+          }));
       return new Row(broker.name(), seconds, pair.added.size(), pair.lost(), pair.twice());
     }
   }

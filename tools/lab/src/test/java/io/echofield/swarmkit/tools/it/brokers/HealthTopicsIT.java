@@ -44,11 +44,10 @@ class HealthTopicsIT extends InLab {
       lab.agent(
           "van", "--link", url(wifi.port()), "--link", url(site.port()), "--sync-interval", "1");
       await("the van uses both brokers", TIMEOUT)
-          .until(
-              () ->
-                  hq.log().contains("as van~")
-                      && site.log().contains("as van~")
-                      && !base.sees("van").isEmpty());
+          .until(() ->
+              hq.log().contains("as van~")
+                  && site.log().contains("as van~")
+                  && !base.sees("van").isEmpty());
 
       wifi.cut();
       await("the will", TIMEOUT).until(() -> Files.readString(seen).contains(OFFLINE));

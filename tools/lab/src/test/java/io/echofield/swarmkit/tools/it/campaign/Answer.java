@@ -46,13 +46,12 @@ record Answer(AnswerFields document) {
   List<Part> parts() {
     if (document.has("machines")) {
       return document.docs("machines").stream()
-          .map(
-              row ->
-                  new Part(
-                      row.text("node"),
-                      row.text("id"),
-                      row.text("status"),
-                      row.text("text") + " " + row.text("result")))
+          .map(row ->
+              new Part(
+                  row.text("node"),
+                  row.text("id"),
+                  row.text("status"),
+                  row.text("text") + " " + row.text("result")))
           .toList();
     }
     String machine = task().text(task().has("holder") ? "holder" : "target");

@@ -131,9 +131,8 @@ final class CollectedFiles implements Check {
   /** Returns the files that connected vans with consent have yet to send or delete. */
   private List<String> undelivered(SeedTrial trial) throws IOException {
     List<Machine> senders =
-        trial.fleet.all(
-            van ->
-                logByVan.containsKey(van) && van.isConnected() && van.withdrawn("files").isEmpty());
+        trial.fleet.all(van ->
+            logByVan.containsKey(van) && van.isConnected() && van.withdrawn("files").isEmpty());
     List<String> waiting = new ArrayList<>();
     for (Picture picture : pictures) {
       if (senders.contains(picture.van()) && isOnVan(picture)) {

@@ -31,9 +31,8 @@ final class CommandRuns implements Check {
 
     List<ProcessHandle> alive() throws IOException {
       return startsOnItsVan().stream()
-          .flatMap(
-              start ->
-                  ProcessHandle.of(Long.parseLong(start.substring(van.name.length() + 1))).stream())
+          .flatMap(start ->
+              ProcessHandle.of(Long.parseLong(start.substring(van.name.length() + 1))).stream())
           .filter(process -> process.info().commandLine().orElse("").contains(starts + ".sh"))
           .toList();
     }

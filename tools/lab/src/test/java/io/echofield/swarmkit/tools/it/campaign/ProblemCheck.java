@@ -16,9 +16,8 @@ final class ProblemCheck implements Check {
   private static List<String> withoutSettings(SeedTrial trial) {
     return trial.fleet.base.ask("config.shared", Map.of()).docs("settings").stream()
         .flatMap(settings -> settings.docs("nodes").stream())
-        .filter(
-            node ->
-                trial.fleet.isConnected(node.text("node")) && !node.text("state").equals("applied"))
+        .filter(node ->
+            trial.fleet.isConnected(node.text("node")) && !node.text("state").equals("applied"))
         .map(node -> node.text("node") + " " + node.text("state") + " " + node.text("detail"))
         .toList();
   }

@@ -65,10 +65,8 @@ final class PutFileCheck implements Check {
 
   private static boolean hasStartedAnOrder(SeedTrial trial, FileWork put) {
     return trial.orders.stream()
-        .anyMatch(
-            order ->
-                order.after.equals(Optional.of(put.id))
-                    && !trial.story.runs(order.action).isEmpty());
+        .anyMatch(order ->
+            order.after.equals(Optional.of(put.id)) && !trial.story.runs(order.action).isEmpty());
   }
 
   /** Returns the puts to machines that were not replaced. */

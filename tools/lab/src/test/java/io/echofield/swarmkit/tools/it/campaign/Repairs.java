@@ -100,10 +100,8 @@ final class Repairs implements Check {
         FaultKind.NOT_REPAIRED,
         () ->
             van.ask("health.show", Map.of()).docs("readings").stream()
-                .filter(
-                    reading ->
-                        reading.text("name").contains("pump")
-                            && !reading.text("state").equals("ok"))
+                .filter(reading ->
+                    reading.text("name").contains("pump") && !reading.text("state").equals("ok"))
                 .toList());
     trial.findings.await(FaultKind.REPAIR_NEVER_ENDS, () -> trial.operator.unfinishedTasks(ACTION));
   }

@@ -29,10 +29,8 @@ final class RunCheck implements Check {
     int due =
         order.corrections.stream()
             .filter(one -> one.from() <= run.start())
-            .filter(
-                one ->
-                    run.isOn(one.machine())
-                        || (order.kind == Order.Kind.ANY && order.isUndisturbed()))
+            .filter(one ->
+                run.isOn(one.machine()) || (order.kind == Order.Kind.ANY && order.isUndisturbed()))
             .mapToInt(Order.Due::version)
             .max()
             .orElse(order.version);

@@ -81,41 +81,36 @@ class CarryIT {
     driveTo(stationPort);
     awaitCopy("new.tar", "maps/new.tar");
     await("the van has both files and the result", TIMEOUT)
-        .until(
-            () ->
-                bytesOnVan() > 1_100_000
-                    && bytesOnVan() < 1_200_000
-                    && status(VAN, put).equals("done"));
+        .until(() ->
+            bytesOnVan() > 1_100_000
+                && bytesOnVan() < 1_200_000
+                && status(VAN, put).equals("done"));
 
     driveTo(fleet.port());
     awaitCopy("camera/1.jpg", "collected/station/camera/1.jpg");
     awaitFetched(get, "maps/survey.csv");
     assertThat(status(BASE, put)).isEqualTo("done");
     await("the base knows the station's healthy disk and its consent", TIMEOUT)
-        .until(
-            () ->
-                fleet.ask("node.list", Map.of()).docs("nodes").stream()
-                    .filter(row -> row.text("node").equals(STATION))
-                    .anyMatch(
-                        row ->
-                            row.doc("readings").fields().containsKey("disk_pct")
-                                && row.fields().containsKey("accepts")));
+        .until(() ->
+            fleet.ask("node.list", Map.of()).docs("nodes").stream()
+                .filter(row -> row.text("node").equals(STATION))
+                .anyMatch(row ->
+                    row.doc("readings").fields().containsKey("disk_pct")
+                        && row.fields().containsKey("accepts")));
     String second = put("second.tar", 100_000, "");
     await("the van has the put and two receipts", TIMEOUT)
-        .until(
-            () ->
-                withoutHealth(parcels(vanFolder())).size() == 3
-                    && bytesOnVan() / 100_000 == 1
-                    && status(VAN, second).equals("open"));
+        .until(() ->
+            withoutHealth(parcels(vanFolder())).size() == 3
+                && bytesOnVan() / 100_000 == 1
+                && status(VAN, second).equals("open"));
 
     driveTo(stationPort);
     awaitCopy("second.tar", "maps/second.tar");
     await("the van has only the report", TIMEOUT)
-        .until(
-            () ->
-                withoutHealth(parcels(vanFolder())).size() == 1
-                    && status(VAN, get).equals("done")
-                    && status(VAN, second).equals("done"));
+        .until(() ->
+            withoutHealth(parcels(vanFolder())).size() == 1
+                && status(VAN, get).equals("done")
+                && status(VAN, second).equals("done"));
 
     assertThat(folder.resolve("camera/1.jpg")).as("after the first receipt").exists();
 
@@ -144,11 +139,10 @@ class CarryIT {
     }
     Files.createDirectory(folder.resolve("drive"));
     await("the picture has settled and is on the drive", TIMEOUT)
-        .until(
-            () -> {
-              insert(STATION);
-              return parcels(folder.resolve("drive")).size() == 3; // With two reports.
-            });
+        .until(() -> {
+          insert(STATION);
+          return parcels(folder.resolve("drive")).size() == 3; // With two reports.
+        });
     assertThat(fleet.type("swarm remove van --yes").exit()).isZero();
     String put = put("new.tar", 300_000, "");
     String cancelled = put("wrong.tar", 300_001, "");
@@ -188,10 +182,8 @@ class CarryIT {
     await("the output has arrived", TIMEOUT)
         .until(() -> fleet.type("task output " + run).out().lines().count() == 100_000);
     await("the folder has arrived", TIMEOUT)
-        .until(
-            () ->
-                fleet.type("task output " + get + " --to " + folder.resolve("fetched")).exit()
-                    == 0);
+        .until(() ->
+            fleet.type("task output " + get + " --to " + folder.resolve("fetched")).exit() == 0);
     awaitCopy("maps/survey.csv", "fetched/survey.csv");
   }
 
@@ -238,11 +230,10 @@ class CarryIT {
       return;
     }
     await("the picture is counted", TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(fleet.type("file list").out())
-                    .containsPattern("station/camera +- .* removed from the swarm")
-                    .containsPattern("station/camera +1 +900.0 kB .* unknown"));
+        .untilAsserted(() ->
+            assertThat(fleet.type("file list").out())
+                .containsPattern("station/camera +- .* removed from the swarm")
+                .containsPattern("station/camera +1 +900.0 kB .* unknown"));
   }
 
   private boolean asksAboutRemovedStation() {
@@ -321,10 +312,8 @@ class CarryIT {
 
   private void awaitFetched(String task, String original) {
     await("the fetched file can be saved", TIMEOUT)
-        .until(
-            () ->
-                fleet.type("task output " + task + " --to " + folder.resolve("fetched")).exit()
-                    == 0);
+        .until(() ->
+            fleet.type("task output " + task + " --to " + folder.resolve("fetched")).exit() == 0);
     assertThat(folder.resolve("fetched")).hasSameBinaryContentAs(folder.resolve(original));
   }
 

@@ -129,10 +129,9 @@ class CollectIT {
 
   private static void awaitArrival(String station, String path) {
     await(station + "/" + path + " has arrived", TIMEOUT)
-        .until(
-            () ->
-                Files.exists(copy(station, path))
-                    && Files.mismatch(copy(station, path), original(station, path)) == -1);
+        .until(() ->
+            Files.exists(copy(station, path))
+                && Files.mismatch(copy(station, path), original(station, path)) == -1);
   }
 
   private static AnswerFields ask(String machine, String call) {
@@ -213,9 +212,8 @@ class CollectIT {
     assertThat(sources(METERED).get(0).waits()).contains("metered");
     assertThat(copy(METERED, "camera/1.jpg")).doesNotExist();
     await("the alert", TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(alerts()).content().containsPattern("metered.*camera|camera.*metered"));
+        .untilAsserted(() ->
+            assertThat(alerts()).content().containsPattern("metered.*camera|camera.*metered"));
   }
 
   @Test

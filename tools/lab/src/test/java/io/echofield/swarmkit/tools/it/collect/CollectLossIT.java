@@ -83,10 +83,8 @@ class CollectLossIT {
   void aBaseWithoutItsDiskIsNotUpToDateWhileTheStationIsAway() throws Exception {
     Files.writeString(folder.resolve("camera/1.jpg"), "1");
     await(TIMEOUT)
-        .until(
-            () ->
-                sources(BASE).stream()
-                    .anyMatch(row -> row.lastArrival().isPresent() && row.isIdle()));
+        .until(() ->
+            sources(BASE).stream().anyMatch(row -> row.lastArrival().isPresent() && row.isIdle()));
     fleet.stop(STATION);
     fleet.stop(BASE);
     Files.move(folder.resolve("collected"), folder.resolve("former"));
@@ -154,9 +152,8 @@ class CollectLossIT {
               () -> sources(machine),
               rows ->
                   rows.stream()
-                      .anyMatch(
-                          row ->
-                              row.lostFiles().orElse(0L) == files && row.problems().equals(codes)));
+                      .anyMatch(row ->
+                          row.lostFiles().orElse(0L) == files && row.problems().equals(codes)));
       assertThat(ask(machine, "status").docs("problems"))
           .map(problem -> problem.text("code"))
           .filteredOn(code -> code.startsWith("collect"))

@@ -116,11 +116,10 @@ class CollectMessagesIT {
   /** Waits until exactly these messages have arrived since the last call. */
   private void awaitMessages(String... expected) {
     await(TIMEOUT)
-        .until(
-            () -> {
-              reader.poll().ifPresent(this::record);
-              return arrived.size() >= expected.length;
-            });
+        .until(() -> {
+          reader.poll().ifPresent(this::record);
+          return arrived.size() >= expected.length;
+        });
     assertThat(arrived).containsExactly(expected);
     arrived.clear();
   }
@@ -141,24 +140,21 @@ class CollectMessagesIT {
 
   private void awaitRow(String machine, Predicate<SourceRow> condition) {
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(ask(machine, "file.list").as(FileList.class).sources())
-                    .anyMatch(condition));
+        .untilAsserted(() ->
+            assertThat(ask(machine, "file.list").as(FileList.class).sources()).anyMatch(condition));
   }
 
   private void awaitStored(String... payloads) {
     await(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              List<String> stored = new ArrayList<>();
-              for (Path file : FolderListing.orEmpty(folder.resolve("collected/station/sensors"))) {
-                Files.readAllLines(file).stream()
-                    .skip(1)
-                    .forEach(row -> stored.add(row.split("\"", -1)[3]));
-              }
-              assertThat(stored).containsExactlyInAnyOrder(payloads);
-            });
+        .untilAsserted(() -> {
+          List<String> stored = new ArrayList<>();
+          for (Path file : FolderListing.orEmpty(folder.resolve("collected/station/sensors"))) {
+            Files.readAllLines(file).stream()
+                .skip(1)
+                .forEach(row -> stored.add(row.split("\"", -1)[3]));
+          }
+          assertThat(stored).containsExactlyInAnyOrder(payloads);
+        });
   }
 
   private void awaitWaiting(long messages) {
@@ -194,13 +190,12 @@ class CollectMessagesIT {
     awaitRow(BASE, row -> row.droppedMessages().equals(Optional.of(2L)));
     awaitRow(BASE, row -> row.text().contains("over 60,000 bytes on sensors/photo"));
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(ask(BASE, "metrics").text("text"))
-                    .doesNotContain("code=\"collect-dropped\"")
-                    .contains(
-                        "code=\"collect-refused\"",
-                        "echofield_collect_waiting_messages{machine=\"station\",source=\"sensors\"} 0"));
+        .untilAsserted(() ->
+            assertThat(ask(BASE, "metrics").text("text"))
+                .doesNotContain("code=\"collect-dropped\"")
+                .contains(
+                    "code=\"collect-refused\"",
+                    "echofield_collect_waiting_messages{machine=\"station\",source=\"sensors\"} 0"));
   }
 
   @Test
@@ -250,11 +245,10 @@ class CollectMessagesIT {
 
     awaitMessages("tank 1", "tank 2");
     await(TIMEOUT.multipliedBy(2))
-        .untilAsserted(
-            () ->
-                assertThat(ask(BASE, "file.list").as(FileList.class).sources())
-                    .extracting(SourceRow::source)
-                    .containsExactly("other"));
+        .untilAsserted(() ->
+            assertThat(ask(BASE, "file.list").as(FileList.class).sources())
+                .extracting(SourceRow::source)
+                .containsExactly("other"));
 
     fleet.stop(BASE);
     Files.move(folder.resolve("collected"), folder.resolve("former"));

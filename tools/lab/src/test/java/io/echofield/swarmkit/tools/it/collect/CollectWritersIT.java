@@ -157,12 +157,11 @@ class CollectWritersIT {
 
   private static void awaitUpToDate(String source) {
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(fleet.ask("file.list", Map.of()).as(FileList.class).sources())
-                    .filteredOn(row -> row.source().equals(source))
-                    .extracting(SourceRow::text)
-                    .containsExactly("up to date"));
+        .untilAsserted(() ->
+            assertThat(fleet.ask("file.list", Map.of()).as(FileList.class).sources())
+                .filteredOn(row -> row.source().equals(source))
+                .extracting(SourceRow::text)
+                .containsExactly("up to date"));
   }
 
   private static long sentBytes() {

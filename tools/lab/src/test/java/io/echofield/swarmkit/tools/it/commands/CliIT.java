@@ -118,14 +118,13 @@ class CliIT extends InLab {
     Lab.Result without = lab.run("agent", "once", "--data-dir", data, "-o", "json");
     assertThat(without.json().docs("links"))
         .singleElement()
-        .satisfies(
-            link -> {
-              assertThat(link.text("name")).isEqualTo("drop");
-              assertThat(link.text("state")).isEqualTo("down");
-              assertThat(link.text("reason")).isEqualTo("no agent runs");
-              assertThat(link.text("next")).isEqualTo("echofield agent run --data-dir " + data);
-              assertThat(link.number("owed")).isPositive();
-            });
+        .satisfies(link -> {
+          assertThat(link.text("name")).isEqualTo("drop");
+          assertThat(link.text("state")).isEqualTo("down");
+          assertThat(link.text("reason")).isEqualTo("no agent runs");
+          assertThat(link.text("next")).isEqualTo("echofield agent run --data-dir " + data);
+          assertThat(link.number("owed")).isPositive();
+        });
   }
 
   @Test
@@ -137,12 +136,11 @@ class CliIT extends InLab {
     refused(lab.run("config", "init"), 73, "echo_config.yaml", "was not changed");
     Lab.Result shown = lab.run("config", "show", "--effective", "-n", "n", "-o", "json");
     assertThat(shown.json().docs("settings"))
-        .anySatisfy(
-            one -> {
-              assertThat(one.text("setting")).isEqualTo("node_id");
-              assertThat(one.text("value")).isEqualTo("n");
-              assertThat(one.text("from")).isEqualTo("--node-id");
-            });
+        .anySatisfy(one -> {
+          assertThat(one.text("setting")).isEqualTo("node_id");
+          assertThat(one.text("value")).isEqualTo("n");
+          assertThat(one.text("from")).isEqualTo("--node-id");
+        });
   }
 
   @Test

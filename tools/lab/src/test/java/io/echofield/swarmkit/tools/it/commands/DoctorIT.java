@@ -47,11 +47,10 @@ class DoctorIT extends InLab {
     assertThat(open.exit()).isEqualTo(1);
     assertThat(open.json().text("schema")).isEqualTo("echofield.doctor/1");
     assertThat(open.json().docs("exams"))
-        .anySatisfy(
-            exam -> {
-              assertThat(exam.text("verdict")).isEqualTo("fix");
-              assertThat(exam.text("command")).isEqualTo("chmod 600 " + key);
-            });
+        .anySatisfy(exam -> {
+          assertThat(exam.text("verdict")).isEqualTo("fix");
+          assertThat(exam.text("command")).isEqualTo("chmod 600 " + key);
+        });
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
     node.stop();
     assertThat(doctor(data).out()).contains("is not running", "agent run --data-dir " + data);

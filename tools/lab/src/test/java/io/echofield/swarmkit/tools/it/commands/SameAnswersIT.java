@@ -98,9 +98,8 @@ class SameAnswersIT extends InLab {
       List<String> expected = new ArrayList<>(REAL);
       UNWELL.forEach(machine -> expected.add(machine.name()));
       await(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(problems()).extracting(row -> row.text("code")).containsAll(expected));
+          .untilAsserted(() ->
+              assertThat(problems()).extracting(row -> row.text("code")).containsAll(expected));
       allAgree();
 
       Lab.Result acked = lab.run("ack", "rover", "--until", "3d", "--reason", "mast is ordered");
@@ -115,11 +114,10 @@ class SameAnswersIT extends InLab {
       base = lab.agent("base", "--config", config);
       await(TIMEOUT).until(() -> machines.canBegin(folder.resolve("drop")));
       await(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(cutOff().text("since")).isEqualTo(known.text("since"));
-                assertThat(cutOff().text("known_until")).isEqualTo(known.text("known_until"));
-              });
+          .untilAsserted(() -> {
+            assertThat(cutOff().text("since")).isEqualTo(known.text("since"));
+            assertThat(cutOff().text("known_until")).isEqualTo(known.text("known_until"));
+          });
       assertThat(lab.run("ack", "rover", "--undo").exit()).isZero();
       assertThat(cutOff().text("who")).isEqualTo("you");
     }
@@ -129,26 +127,26 @@ class SameAnswersIT extends InLab {
     String text =
         Texts.format(
             """
-        links:
-          - {name: drop, files: drop}
-          - {name: home, mqtt: "mqtt://127.0.0.1:%d"}
-          - {name: ridge, mqtt: "mqtt://127.0.0.1:%d"}
-          - {name: spare, mqtt: "mqtt://127.0.0.1:%3$d"}
-        peers: [ghost]
-        sync: {interval: 1s}
-        health:
-          interval: 1s
-          checks:
-            load: {degraded: 500, critical: 600}
-            disk: {degraded: 0.002, critical: 0.001}
-            service: {web: "http://127.0.0.1:%3$d/", cam: "http://127.0.0.1:%3$d/cam"}
-        remediation:
-          mode: approve
-          rules: []
-        notices: {to: "http://127.0.0.1:%4$d/refuses"}
-        homeassistant: {discovery: true}
-        http: {port: %4$d}
-        """,
+            links:
+              - {name: drop, files: drop}
+              - {name: home, mqtt: "mqtt://127.0.0.1:%d"}
+              - {name: ridge, mqtt: "mqtt://127.0.0.1:%d"}
+              - {name: spare, mqtt: "mqtt://127.0.0.1:%3$d"}
+            peers: [ghost]
+            sync: {interval: 1s}
+            health:
+              interval: 1s
+              checks:
+                load: {degraded: 500, critical: 600}
+                disk: {degraded: 0.002, critical: 0.001}
+                service: {web: "http://127.0.0.1:%3$d/", cam: "http://127.0.0.1:%3$d/cam"}
+            remediation:
+              mode: approve
+              rules: []
+            notices: {to: "http://127.0.0.1:%4$d/refuses"}
+            homeassistant: {discovery: true}
+            http: {port: %4$d}
+            """,
             home.port(), ridge, FreePort.find(), port);
     return Files.writeString(folder.resolve("base.yaml"), text).toString();
   }
@@ -190,29 +188,25 @@ class SameAnswersIT extends InLab {
     agrees("the metrics", 100, this::metrics);
     agrees("the page", 100, this::page);
     agrees("Home Assistant", 20, this::homeAssistant);
-    steadily(
-        all ->
-            assertThat(lab.run("check", "swarm", "-v").out().lines().skip(1))
-                .containsExactlyElementsOf(
-                    all.stream()
-                        .map(
-                            row ->
-                                "[%s, %s] %s"
-                                    .formatted(row.text("code"), row.text("who"), row.text("what")))
-                        .toList()));
-    steadily(
-        all -> {
-          List<String> parts = new ArrayList<>();
-          for (AnswerFields row : all) {
-            String title =
-                row.has("known") ? "Known" : row.flag("by_itself") ? "Recovers" : "Needs";
-            if (!parts.contains(title)) {
-              parts.add(title);
-            }
-            parts.add(row.text("what").replaceAll("\\s", ""));
-          }
-          assertThat(lab.run("status").out().replaceAll("\\s", "")).containsSubsequence(parts);
-        });
+    steadily(all ->
+        assertThat(lab.run("check", "swarm", "-v").out().lines().skip(1))
+            .containsExactlyElementsOf(
+                all.stream()
+                    .map(row ->
+                        "[%s, %s] %s"
+                            .formatted(row.text("code"), row.text("who"), row.text("what")))
+                    .toList()));
+    steadily(all -> {
+      List<String> parts = new ArrayList<>();
+      for (AnswerFields row : all) {
+        String title = row.has("known") ? "Known" : row.flag("by_itself") ? "Recovers" : "Needs";
+        if (!parts.contains(title)) {
+          parts.add(title);
+        }
+        parts.add(row.text("what").replaceAll("\\s", ""));
+      }
+      assertThat(lab.run("status").out().replaceAll("\\s", "")).containsSubsequence(parts);
+    });
   }
 
   private interface Comparison {
@@ -225,20 +219,18 @@ class SameAnswersIT extends InLab {
   }
 
   private void agrees(String outlet, int problemsMax, Callable<List<String>> shown) {
-    steadily(
-        all ->
-            assertThat(shown.call())
-                .as(outlet)
-                .isEqualTo(lines(all.stream().limit(problemsMax).toList())));
+    steadily(all ->
+        assertThat(shown.call())
+            .as(outlet)
+            .isEqualTo(lines(all.stream().limit(problemsMax).toList())));
   }
 
   /** Returns code, machine and who must act, for each machine of each problem. */
   private static List<String> lines(List<AnswerFields> problems) {
     return problems.stream()
-        .flatMap(
-            row ->
-                row.texts("nodes").stream()
-                    .map(node -> String.join(" ", row.text("code"), node, row.text("who"))))
+        .flatMap(row ->
+            row.texts("nodes").stream()
+                .map(node -> String.join(" ", row.text("code"), node, row.text("who"))))
         .toList();
   }
 

@@ -75,14 +75,13 @@ final class DataScene implements AutoCloseable {
     fleet.addChecks("ridge", tank());
     fleet.start("ridge");
     await("ridge's year is at home", OrderedFleet.TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .ask(
-                        "health.history",
-                        Map.of("node", "ridge", "since_s", 364 * 86_400, "wait_s", 30))
-                    .docs("missing")
-                    .isEmpty());
+        .until(() ->
+            fleet
+                .ask(
+                    "health.history",
+                    Map.of("node", "ridge", "since_s", 364 * 86_400, "wait_s", 30))
+                .docs("missing")
+                .isEmpty());
     for (int i = 0; i < 20; i++) {
       publish("sensors/rain", "0." + i);
     }

@@ -56,11 +56,10 @@ final class LabNginx {
             log);
     await("nginx listens", Lab.START_MAX)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-              new Socket(InetAddress.getLoopbackAddress(), port).close();
-              return true;
-            });
+        .until(() -> {
+          assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+          new Socket(InetAddress.getLoopbackAddress(), port).close();
+          return true;
+        });
   }
 }

@@ -36,10 +36,10 @@ class NginxIT extends InLab {
     String server =
         Texts.format(
             """
-        listen 127.0.0.1:%d;
-        location / { proxy_pass http://127.0.0.1:%d; }
-        location /echofield/ { proxy_pass http://127.0.0.1:%d/; }
-        """,
+            listen 127.0.0.1:%d;
+            location / { proxy_pass http://127.0.0.1:%d; }
+            location /echofield/ { proxy_pass http://127.0.0.1:%d/; }
+            """,
             port, page, links);
     LabNginx.start(lab, port, server);
   }

@@ -106,21 +106,21 @@ final class PageFleet implements AutoCloseable {
         lab.folder().resolve(name + ".yaml"),
         Texts.format(
             """
-        node_id: %s
-        data_dir: %s
-        labels: {site: %s, role: %s}
-        links: [%s]
-        sync: {interval: %ds, lease: 10m}
-        health:
-          interval: %ds
-          checks:
-            load: {degraded: 500, critical: 600}
-            disk: {degraded: 0.2, critical: 0.1}
-            memory: {degraded: %s, critical: 100}
-            service: {%s}
-        remediation: {mode: auto, rules: [%s]}
-        %s
-        """,
+            node_id: %s
+            data_dir: %s
+            labels: {site: %s, role: %s}
+            links: [%s]
+            sync: {interval: %ds, lease: 10m}
+            health:
+              interval: %ds
+              checks:
+                load: {degraded: 500, critical: 600}
+                disk: {degraded: 0.2, critical: 0.1}
+                memory: {degraded: %s, critical: 100}
+                service: {%s}
+            remediation: {mode: auto, rules: [%s]}
+            %s
+            """,
             name,
             lab.data(name),
             SITES.get(i % SITES.size()),

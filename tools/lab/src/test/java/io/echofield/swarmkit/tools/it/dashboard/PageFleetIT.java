@@ -155,10 +155,9 @@ class PageFleetIT {
         return [...document.querySelectorAll('[data-code]')]
           .map(({dataset}) => [dataset.code, dataset.who, dataset.nodes].join(' '));
         """;
-    eventually(
-        () ->
-            assertThat(browser.run(shown))
-                .isEqualTo(problems().stream().map(PageFleetIT::facts).toList()));
+    eventually(() ->
+        assertThat(browser.run(shown))
+            .isEqualTo(problems().stream().map(PageFleetIT::facts).toList()));
     assertThat(browser.texts(".problem.known > summary"))
         .anySatisfy(line -> assertThat(line).contains("ws-03", "acknowledged"));
     base.ask("ack", Map.of("node", "ws-03", "undo", true));
@@ -184,16 +183,15 @@ class PageFleetIT {
   @Test
   void aMachineHasItsBadReadingsFirstThenItsProblemsAndItsLastRepair() {
     browser.show(FAULTY);
-    eventually(
-        () -> {
-          List<AnswerFields> own =
-              problems().stream().filter(p -> p.texts("nodes").contains(PageFleet.FAULTY)).toList();
-          assertThat(browser.texts("h1")).containsExactly(PageFleet.FAULTY);
-          assertThat(browser.count(".problem")).isEqualTo(own.size());
-          assertThat(browser.texts(".problem code")).contains(own.get(0).text("ack"));
-          assertThat(browser.texts(".readings .card .s")).startsWith("logger", "RAM in use");
-          assertThat(browser.texts(".card .s")).containsOnlyOnce("disk in use").contains("load");
-        });
+    eventually(() -> {
+      List<AnswerFields> own =
+          problems().stream().filter(p -> p.texts("nodes").contains(PageFleet.FAULTY)).toList();
+      assertThat(browser.texts("h1")).containsExactly(PageFleet.FAULTY);
+      assertThat(browser.count(".problem")).isEqualTo(own.size());
+      assertThat(browser.texts(".problem code")).contains(own.get(0).text("ack"));
+      assertThat(browser.texts(".readings .card .s")).startsWith("logger", "RAM in use");
+      assertThat(browser.texts(".card .s")).containsOnlyOnce("disk in use").contains("load");
+    });
     assertThat(browser.text("[data-key=repair]"))
         .contains("Last repair", "collect-diagnostics", "Its result: ");
     assertThat(browser.stumblingBlocks()).isEmpty();
@@ -206,11 +204,9 @@ class PageFleetIT {
             .text("id");
     for (String view : List.of("tasks", "node/" + PageFleet.STOPPED)) {
       browser.show(view);
-      eventually(
-          () ->
-              assertThat(browser.texts("[data-key='" + id + "'] .why"))
-                  .containsExactly(
-                      base.ask("task.show", Map.of("id", id)).doc("task").text("why")));
+      eventually(() ->
+          assertThat(browser.texts("[data-key='" + id + "'] .why"))
+              .containsExactly(base.ask("task.show", Map.of("id", id)).doc("task").text("why")));
     }
   }
 

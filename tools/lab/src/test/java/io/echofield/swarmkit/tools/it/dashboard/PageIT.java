@@ -91,11 +91,10 @@ class PageIT {
     }
     base = start();
     await("all have the same tasks", Lab.START_MAX)
-        .until(
-            () -> {
-              tellAll();
-              return isEven();
-            });
+        .until(() -> {
+          tellAll();
+          return isEven();
+        });
     link = base.ask("page.link", Map.of()).text("link");
     browser = new PageBrowser(folder);
   }

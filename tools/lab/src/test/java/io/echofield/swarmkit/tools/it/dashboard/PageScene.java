@@ -106,16 +106,15 @@ final class PageScene {
   void settle(boolean isBadDay) {
     await("all have the same tasks", Lab.START_MAX)
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              report(isBadDay);
-              return nodes().stream()
-                      .filter(node -> !node.has("away_until"))
-                      .map(node -> node.text("ledger"))
-                      .distinct()
-                      .count()
-                  == 1;
-            });
+        .until(() -> {
+          report(isBadDay);
+          return nodes().stream()
+                  .filter(node -> !node.has("away_until"))
+                  .map(node -> node.text("ledger"))
+                  .distinct()
+                  .count()
+              == 1;
+        });
   }
 
   private List<AnswerFields> nodes() {

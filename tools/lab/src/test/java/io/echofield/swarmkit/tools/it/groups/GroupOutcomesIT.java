@@ -93,10 +93,9 @@ class GroupOutcomesIT {
 
     share("third", 0);
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes").stream()
-                    .allMatch(one -> one.text("state").equals("applied")));
+        .until(() ->
+            fleet.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes").stream()
+                .allMatch(one -> one.text("state").equals("applied")));
     Files.delete(pause);
     assertThat(awaitOnlyProblem("stopped: it failed on van-2").text("code"))
         .isEqualTo("roll-stopped");
@@ -161,15 +160,14 @@ class GroupOutcomesIT {
     List<String> before = groups.stream().map(this::outcome).toList();
 
     await(TIMEOUT)
-        .until(
-            () -> {
-              // Only an entry of another member proves that a task has expired.
-              type("task add notify --param text=more --on van-1");
-              for (int i = 0; i < 20; i++) {
-                fleet.ask("task.add", Map.of("action", "notify", "params", Map.of("text", "more")));
-              }
-              return groups.stream().limit(3).allMatch(id -> fleet.group(id).flag("archived"));
-            });
+        .until(() -> {
+          // Only an entry of another member proves that a task has expired.
+          type("task add notify --param text=more --on van-1");
+          for (int i = 0; i < 20; i++) {
+            fleet.ask("task.add", Map.of("action", "notify", "params", Map.of("text", "more")));
+          }
+          return groups.stream().limit(3).allMatch(id -> fleet.group(id).flag("archived"));
+        });
 
     assertThat(groups.stream().map(this::outcome)).containsExactlyElementsOf(before);
     assertThat(fleet.type("task show " + cancelled + " --wait").exit()).isEqualTo(Exit.FAILED);

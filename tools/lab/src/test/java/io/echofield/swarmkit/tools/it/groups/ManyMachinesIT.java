@@ -116,12 +116,8 @@ class ManyMachinesIT {
         .isEqualTo(Exit.USAGE);
     assertThat(fleet.type("task reopen " + id).exit()).isEqualTo(Exit.FAILED);
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .type("van-1", "task show " + id, Optional.empty())
-                    .out()
-                    .contains("1 failed"));
+        .until(() ->
+            fleet.type("van-1", "task show " + id, Optional.empty()).out().contains("1 failed"));
     assertThat(fleet.type("van-1", "task cancel " + id, Optional.empty()).exit())
         .isEqualTo(Exit.DENIED);
 
@@ -220,10 +216,9 @@ class ManyMachinesIT {
     fleet.awaitStates(id, "done", "done", "waiting", "waiting");
     assertThat(fleet.group(id).doc("task").text("reason")).isEqualTo("van-1 fell silent");
     await(TIMEOUT)
-        .until(
-            () ->
-                Files.exists(alerts)
-                    && Files.readString(alerts).contains("stopped: van-1 fell silent"));
+        .until(() ->
+            Files.exists(alerts)
+                && Files.readString(alerts).contains("stopped: van-1 fell silent"));
     assertThat(fleet.runs()).containsExactly(1, 1, 0, 0);
 
     fleet.ask("swarm.remove", Map.of("node", "van-3"));
@@ -337,10 +332,9 @@ class ManyMachinesIT {
     await(TIMEOUT).until(() -> fleet.group(id).doc("task").flag("stopped"));
     assertThat(fleet.type("task cancel " + id).exit()).isEqualTo(Exit.OK);
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet.ask("status", Map.of()).docs("problems").stream()
-                    .noneMatch(problem -> problem.text("code").equals("roll-stopped")));
+        .until(() ->
+            fleet.ask("status", Map.of()).docs("problems").stream()
+                .noneMatch(problem -> problem.text("code").equals("roll-stopped")));
     assertThat(fleet.runs()).containsExactly(1, 0);
   }
 
@@ -415,12 +409,11 @@ class ManyMachinesIT {
     leave("van-2");
     leave("van-3");
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .type("node away --all --label site=north --dry-run")
-                    .out()
-                    .endsWith("\n  van-1\n  van-2\n"));
+        .until(() ->
+            fleet
+                .type("node away --all --label site=north --dry-run")
+                .out()
+                .endsWith("\n  van-1\n  van-2\n"));
     assertThat(fleet.type("node away van-2,van-3").out()).startsWith("van-2 and van-3 are away");
     assertThat(fleet.type("node back --all").out())
         .startsWith("van-2 and van-3 are no longer away");
@@ -434,10 +427,9 @@ class ManyMachinesIT {
     assertThat(paused.out()).contains("van-2: away");
     fleet.start("van-2");
     await(TIMEOUT)
-        .until(
-            () ->
-                Files.exists(fleet.file("van-1", "data/STOP"))
-                    && Files.exists(fleet.file("van-2", "data/STOP")));
+        .until(() ->
+            Files.exists(fleet.file("van-1", "data/STOP"))
+                && Files.exists(fleet.file("van-2", "data/STOP")));
     assertThat(fleet.file(BASE, "data/STOP")).doesNotExist();
 
     assertThat(fleet.type("van-2", "agent pause", Optional.empty()).exit()).isEqualTo(Exit.OK);

@@ -65,10 +65,9 @@ class RollIT {
       fleet.stop(BASE);
       fleet.start(BASE);
       await("the stop outlasts a restart", TIMEOUT)
-          .until(
-              () ->
-                  fleet.ask("status", Map.of()).docs("problems").stream()
-                      .anyMatch(problem -> problem.text("code").equals("roll-stopped")));
+          .until(() ->
+              fleet.ask("status", Map.of()).docs("problems").stream()
+                  .anyMatch(problem -> problem.text("code").equals("roll-stopped")));
       fleet.awaitAll();
       Files.delete(full);
       Lab.Result retried = fleet.type("task retry " + id + " --wait");

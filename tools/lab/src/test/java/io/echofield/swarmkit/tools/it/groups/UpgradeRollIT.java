@@ -181,9 +181,8 @@ class UpgradeRollIT {
         .isEqualTo("1 failed. The roll was replaced by " + second.substring(0, 8) + ".");
     assertThat(machines(first).get(0).text("text")).contains("3");
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(fleet.type("status").out()).doesNotContain("has stopped", "task retry"));
+        .untilAsserted(() ->
+            assertThat(fleet.type("status").out()).doesNotContain("has stopped", "task retry"));
   }
 
   private String status(String id) {
@@ -253,12 +252,11 @@ class UpgradeRollIT {
     assertThat(machines(roll)).allMatch(one -> one.has("id") && one.has("carried"));
     carry("base", "hut");
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .type("hut", "task show " + roll, Optional.empty())
-                    .out()
-                    .contains("did not arrive"));
+        .until(() ->
+            fleet
+                .type("hut", "task show " + roll, Optional.empty())
+                .out()
+                .contains("did not arrive"));
     carry("hut", "base");
 
     fleet.awaitStates(roll, "blocked");
@@ -287,11 +285,10 @@ class UpgradeRollIT {
         .isZero();
     // The station signs its result a moment later.
     await(TIMEOUT)
-        .until(
-            () -> {
-              carry("hut", "base");
-              return status(roll).equals("done");
-            });
+        .until(() -> {
+          carry("hut", "base");
+          return status(roll).equals("done");
+        });
   }
 
   private Path signed(String name) throws IOException {

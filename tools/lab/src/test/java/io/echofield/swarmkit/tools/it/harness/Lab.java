@@ -252,13 +252,12 @@ public final class Lab implements AutoCloseable {
   public Node answering(String name, Path data, Process process, Path log) {
     await(name + " answers", START_MAX)
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () -> {
-              if (!process.isAlive()) {
-                throw new AssertionError(name + " ended: " + Files.readString(log, UTF_8));
-              }
-              return calls(data).isPresent();
-            });
+        .until(() -> {
+          if (!process.isAlive()) {
+            throw new AssertionError(name + " ended: " + Files.readString(log, UTF_8));
+          }
+          return calls(data).isPresent();
+        });
     return new Node(name, process, calls(data).orElseThrow(), log);
   }
 

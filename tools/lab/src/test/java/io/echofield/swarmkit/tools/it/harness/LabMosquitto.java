@@ -58,11 +58,10 @@ public final class LabMosquitto {
     process = lab.start(List.of(program, "-c", config.toString()), log, log);
     await("mosquitto listens", Duration.ofSeconds(10))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              new Socket(InetAddress.getLoopbackAddress(), port).close();
-              return true;
-            });
+        .until(() -> {
+          new Socket(InetAddress.getLoopbackAddress(), port).close();
+          return true;
+        });
   }
 
   public String log() throws IOException {

@@ -115,27 +115,23 @@ public final class OrderedFleet implements AutoCloseable {
     for (String van : vans) {
       awaitReachable(van, true);
       await(van + " has reported its script", TIMEOUT)
-          .until(
-              () ->
-                  agent(BASE)
-                      .api()
-                      .call("task.actions", Map.of("node", van))
-                      .document()
-                      .toString()
-                      .contains("update-maps"));
+          .until(() ->
+              agent(BASE)
+                  .api()
+                  .call("task.actions", Map.of("node", van))
+                  .document()
+                  .toString()
+                  .contains("update-maps"));
     }
   }
 
   public void awaitReachable(String van, boolean reachable) {
     await(van + " is reachable: " + reachable, TIMEOUT)
-        .until(
-            () ->
-                ask("node.list", Map.of()).docs("nodes").stream()
-                    .anyMatch(
-                        node ->
-                            node.text("node").equals(van)
-                                && node.text("state").matches("ok|degraded|critical")
-                                    == reachable));
+        .until(() ->
+            ask("node.list", Map.of()).docs("nodes").stream()
+                .anyMatch(node ->
+                    node.text("node").equals(van)
+                        && node.text("state").matches("ok|degraded|critical") == reachable));
   }
 
   private void configure(String name, String config) throws IOException {

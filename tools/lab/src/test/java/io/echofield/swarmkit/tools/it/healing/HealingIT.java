@@ -58,13 +58,12 @@ class HealingIT extends InLab {
     Lab.Result result = lab.runProgram(command, IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     return HealingStories.names().stream()
-        .map(
-            name ->
-                DynamicTest.dynamicTest(
-                    name,
-                    () ->
-                        assertThat(result.out().lines())
-                            .as(result.out() + result.err())
-                            .contains(name + ": as it must be")));
+        .map(name ->
+            DynamicTest.dynamicTest(
+                name,
+                () ->
+                    assertThat(result.out().lines())
+                        .as(result.out() + result.err())
+                        .contains(name + ": as it must be")));
   }
 }

@@ -62,11 +62,10 @@ class JoinAndRepairIT extends InLab {
 
     Files.delete(pump);
     await("the repair is done", Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(barn.ask("task.list", Map.of()).docs("tasks"))
-                    .extracting((AnswerFields task) -> task.text("status"))
-                    .containsExactly("done"));
+        .untilAsserted(() ->
+            assertThat(barn.ask("task.list", Map.of()).docs("tasks"))
+                .extracting((AnswerFields task) -> task.text("status"))
+                .containsExactly("done"));
     assertThat(pump).exists();
   }
 

@@ -175,16 +175,16 @@ final class NetworkStories {
           "links: [{name: drop, files: %s}]".formatted(machine.path("drop" + number)),
           Texts.format(
               """
-          service: {web: {url: "http://127.0.0.1:%d/", name: ef-web%d, timeout: 2s}}
-          """,
+              service: {web: {url: "http://127.0.0.1:%d/", name: ef-web%d, timeout: 2s}}
+              """,
               18_920 + number, number),
           Texts.format(
               """
-          mode: auto
-          verify: 20s
-          rules:
-            - {when: web down for 3 cycles, do: {restart: ef-web%d}}
-          """,
+              mode: auto
+              verify: 20s
+              rules:
+                - {when: web down for 3 cycles, do: {restart: ef-web%d}}
+              """,
               number));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -192,11 +192,10 @@ class RecipesIT extends InLab {
     StringBuilder rules = new StringBuilder();
     for (Recipe recipe : recipes) {
       read("{" + recipe.checks() + "}")
-          .forEach(
-              (kind, named) -> {
-                checks.computeIfAbsent(kind, none -> new TreeMap<>()).putAll(map(named));
-                map(named).keySet().forEach(check -> readings.add(check + "_up"));
-              });
+          .forEach((kind, named) -> {
+            checks.computeIfAbsent(kind, none -> new TreeMap<>()).putAll(map(named));
+            map(named).keySet().forEach(check -> readings.add(check + "_up"));
+          });
       rules.append("    - ").append(recipe.rule()).append('\n');
     }
     String configuration =
@@ -209,7 +208,8 @@ class RecipesIT extends InLab {
           mode: auto
           verify: 6s
           rules:
-        %4$s"""
+        %4$s\
+        """
             .formatted(name, port, JSON.std.asString(checks), rules);
     return Map.of("name", name, "port", port, "readings", readings, "configuration", configuration);
   }

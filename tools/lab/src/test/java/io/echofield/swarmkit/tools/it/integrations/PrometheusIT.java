@@ -53,9 +53,9 @@ class PrometheusIT extends InLab {
             folder.resolve("base.yaml"),
             Texts.format(
                 """
-            http: {port: %d, page: "0.0.0.0:%d"}
-            health: {interval: 1s, checks: {disk: {degraded: 100, critical: 99.99}}}
-            """,
+                http: {port: %d, page: "0.0.0.0:%d"}
+                health: {interval: 1s, checks: {disk: {degraded: 100, critical: 99.99}}}
+                """,
                 here, elsewhere));
     Lab.Node base = lab.agent("base", "-c", config.toString(), "--sync-path", folder + "/drop");
     base.addNotify("look at the pump");
@@ -68,14 +68,13 @@ class PrometheusIT extends InLab {
     await("the task", SOON)
         .until(() -> values("echofield_tasks{status=\"done\"}").contains("here 1"));
     await("the rules", SOON)
-        .untilAsserted(
-            () ->
-                assertThat(rules())
-                    .hasSize(7)
-                    .allMatch(rule -> rule.text("health").equals("ok"))
-                    .filteredOn(rule -> rule.text("state").equals("pending"))
-                    .extracting(rule -> rule.text("name"))
-                    .containsExactly("EchoFieldNodeCritical"));
+        .untilAsserted(() ->
+            assertThat(rules())
+                .hasSize(7)
+                .allMatch(rule -> rule.text("health").equals("ok"))
+                .filteredOn(rule -> rule.text("state").equals("pending"))
+                .extracting(rule -> rule.text("name"))
+                .containsExactly("EchoFieldNodeCritical"));
     metricsAreAsTheyShouldBe(here);
   }
 
@@ -89,17 +88,17 @@ class PrometheusIT extends InLab {
             folder.resolve("prometheus.yml"),
             Texts.format(
                 """
-            global: {scrape_interval: 1s, evaluation_interval: 1s}
-            rule_files: ["%s"]
-            scrape_configs:
-              - job_name: here
-                static_configs: [{targets: ["127.0.0.1:%d"]}]
-              - job_name: elsewhere
-                scheme: https
-                authorization: {credentials_file: "%s"}
-                tls_config: {ca_file: "%s", server_name: "%s"}
-                static_configs: [{targets: ["127.0.0.1:%d"]}]
-            """,
+                global: {scrape_interval: 1s, evaluation_interval: 1s}
+                rule_files: ["%s"]
+                scrape_configs:
+                  - job_name: here
+                    static_configs: [{targets: ["127.0.0.1:%d"]}]
+                  - job_name: elsewhere
+                    scheme: https
+                    authorization: {credentials_file: "%s"}
+                    tls_config: {ca_file: "%s", server_name: "%s"}
+                    static_configs: [{targets: ["127.0.0.1:%d"]}]
+                """,
                 EXAMPLES.resolve("echofield-alerts.yml"),
                 here,
                 key,
@@ -134,11 +133,10 @@ class PrometheusIT extends InLab {
     return data("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
         .docs("result")
         .stream()
-        .map(
-            series ->
-                series.doc("metric").text("job")
-                    + " "
-                    + ((List<?>) series.fields().get("value")).get(1))
+        .map(series ->
+            series.doc("metric").text("job")
+                + " "
+                + ((List<?>) series.fields().get("value")).get(1))
         .sorted(Comparator.reverseOrder())
         .toList();
   }

@@ -96,10 +96,9 @@ class ToolConnectionsIT extends InLab {
 
   private void awaitLogged(String who, String why) {
     await(why, SOON)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(base.log()))
-                    .anyMatch(line -> line.contains(who) && line.contains(why)));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(base.log()))
+                .anyMatch(line -> line.contains(who) && line.contains(why)));
   }
 
   private Process site(TcpProxy line, String protocol, int sitePort, Path log) throws Exception {

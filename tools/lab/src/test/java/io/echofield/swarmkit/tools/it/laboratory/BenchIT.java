@@ -94,10 +94,9 @@ class BenchIT extends InLab {
         .filteredOn(row -> row.text("workload").equals("idle"))
         .hasSize(6)
         // An idle second may take less than the kernel's tick.
-        .allMatch(
-            row ->
-                row.doubleValue("median") > 0
-                    || (row.doubleValue("median") == 0 && row.text("unit").equals("s/min")));
+        .allMatch(row ->
+            row.doubleValue("median") > 0
+                || (row.doubleValue("median") == 0 && row.text("unit").equals("s/min")));
     assertThat(workloads(benchmark).contains("a quarter of a core"))
         .isEqualTo(benchmark.doc("not_measured").text("a quarter of a core").isEmpty());
     nothingIsLeft();

@@ -88,15 +88,14 @@ class HttpLinksIT {
   private void awaitEqual(Lab.Node... nodes) {
     await("equal ledgers with all tasks", EQUAL_MAX)
         .pollInterval(Duration.ofMillis(100))
-        .untilAsserted(
-            () -> {
-              for (Lab.Node node : nodes) {
-                assertThat(node.ledger()).isEqualTo(nodes[0].ledger());
-                assertThat(node.ask("task.list", Map.of()).docs("tasks"))
-                    .hasSize(ids.size())
-                    .allMatch(task -> task.text("status").equals("done"));
-              }
-            });
+        .untilAsserted(() -> {
+          for (Lab.Node node : nodes) {
+            assertThat(node.ledger()).isEqualTo(nodes[0].ledger());
+            assertThat(node.ask("task.list", Map.of()).docs("tasks"))
+                .hasSize(ids.size())
+                .allMatch(task -> task.text("status").equals("done"));
+          }
+        });
   }
 
   private static List<String> history(Lab.Node node, String id) {

@@ -74,24 +74,21 @@ class OfficeNetworkIT {
       Files.writeString(folder.resolve("proxy.password"), "wrong\n");
       Lab.Node van = lab.agent("van", "-c", config.toString());
       await("the reason", SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(links(van))
-                      .hasSize(2)
-                      .allSatisfy(
-                          link ->
-                              assertThat(link.text("reason"))
-                                  .endsWith("does not accept this node's user name and password")));
+          .untilAsserted(() ->
+              assertThat(links(van))
+                  .hasSize(2)
+                  .allSatisfy(link ->
+                      assertThat(link.text("reason"))
+                          .endsWith("does not accept this node's user name and password")));
 
       Files.writeString(folder.resolve("proxy.password"), "secret\n");
       String id = van.addNotify("from the office");
       await("equal ledgers", SOON)
-          .untilAsserted(
-              () -> {
-                assertThat(links(van)).allMatch(link -> link.text("state").equals("up"));
-                assertThat(hub.taskIds()).contains(id);
-                assertThat(hub.ledger()).isEqualTo(van.ledger());
-              });
+          .untilAsserted(() -> {
+            assertThat(links(van)).allMatch(link -> link.text("state").equals("up"));
+            assertThat(hub.taskIds()).contains(id);
+            assertThat(hub.ledger()).isEqualTo(van.ledger());
+          });
 
       Lab.Result test =
           lab.run("broker", "test", "hq.test:" + broker.port(), "-c", config.toString());
@@ -135,11 +132,10 @@ class OfficeNetworkIT {
     Process unused = lab.start(List.of("tinyproxy", "-d", "-c", config.toString()), out, out);
     await("tinyproxy listens", SOON)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              new Socket(InetAddress.getLoopbackAddress(), port).close();
-              return true;
-            });
+        .until(() -> {
+          new Socket(InetAddress.getLoopbackAddress(), port).close();
+          return true;
+        });
     return port;
   }
 }

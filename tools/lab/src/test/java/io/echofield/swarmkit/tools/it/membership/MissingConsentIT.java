@@ -42,27 +42,20 @@ class MissingConsentIT {
       String order = fleet.add("task add restart --on van --param service=web --unchecked");
 
       await("both problems have a command", OrderedFleet.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(fleet.ask("overview", Map.of()).docs("problems"))
-                      .extracting(
-                          one ->
-                              one.text("code")
-                                  + " "
-                                  + one.text("type_on")
-                                  + ": "
-                                  + one.text("command"))
-                      .contains(
-                          "service-down van: " + ACCEPT + "repairs=ef-gps",
-                          "task-failed van: " + ACCEPT + "orders repairs=web"));
+          .untilAsserted(() ->
+              assertThat(fleet.ask("overview", Map.of()).docs("problems"))
+                  .extracting(one ->
+                      one.text("code") + " " + one.text("type_on") + ": " + one.text("command"))
+                  .contains(
+                      "service-down van: " + ACCEPT + "repairs=ef-gps",
+                      "task-failed van: " + ACCEPT + "orders repairs=web"));
       await("the van has answered", OrderedFleet.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(fleet.type("config shared").out().replaceAll("\\s+", " "))
-                      .contains(
-                          "it restarts ef-gps; its owner can allow that with "
-                              + ACCEPT
-                              + "repairs=ef-gps"));
+          .untilAsserted(() ->
+              assertThat(fleet.type("config shared").out().replaceAll("\\s+", " "))
+                  .contains(
+                      "it restarts ef-gps; its owner can allow that with "
+                          + ACCEPT
+                          + "repairs=ef-gps"));
       assertThat(fleet.type("config shared").out().lines())
           .last()
           .isEqualTo("  " + ACCEPT + "repairs=ef-gps");
@@ -77,11 +70,10 @@ class MissingConsentIT {
       Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {orders: true}");
       fleet.start("van");
       await("the base knows the new consent", OrderedFleet.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(fleet.type("why node van").out())
-                      .contains("It accepts from operators: orders logs=web")
-                      .doesNotContain(ACCEPT + "orders"));
+          .untilAsserted(() ->
+              assertThat(fleet.type("why node van").out())
+                  .contains("It accepts from operators: orders logs=web")
+                  .doesNotContain(ACCEPT + "orders"));
     }
   }
 
@@ -97,31 +89,27 @@ class MissingConsentIT {
       assertThat(fleet.type("config share " + shared + " --on van").exit()).isZero();
       List<String> orders =
           Stream.of("ef-a", "ef-b", "ef-c", "echofield-none")
-              .map(
-                  unit ->
-                      fleet.add("task add restart --on van --unchecked --param service=" + unit))
+              .map(unit ->
+                  fleet.add("task add restart --on van --unchecked --param service=" + unit))
               .toList();
 
       await("each problem has its command", OrderedFleet.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(fleet.ask("overview", Map.of()).docs("problems"))
-                      .filteredOn(one -> one.text("code").equals("task-failed"))
-                      .extracting(
-                          one -> one.text("command").replaceFirst("why task .*", "why task"))
-                      .containsExactlyInAnyOrder(
-                          ACCEPT + "repairs=ef-a",
-                          ACCEPT + "repairs=ef-b",
-                          ACCEPT + "repairs=ef-c",
-                          "echofield why task"));
+          .untilAsserted(() ->
+              assertThat(fleet.ask("overview", Map.of()).docs("problems"))
+                  .filteredOn(one -> one.text("code").equals("task-failed"))
+                  .extracting(one -> one.text("command").replaceFirst("why task .*", "why task"))
+                  .containsExactlyInAnyOrder(
+                      ACCEPT + "repairs=ef-a",
+                      ACCEPT + "repairs=ef-b",
+                      ACCEPT + "repairs=ef-c",
+                      "echofield why task"));
       assertThat(fleet.type("why task " + orders.get(3)).out()).doesNotContain("config accept");
       await("the base knows what the script lacks", OrderedFleet.TIMEOUT)
           .until(() -> fleet.type("why node van").out().contains(ACCEPT + "scripts"));
       await("the script is refused at once", OrderedFleet.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(fleet.type("task add survey --on van").err().replaceAll("\\s+", " "))
-                      .contains("does not accept shared scripts", ACCEPT + "scripts"));
+          .untilAsserted(() ->
+              assertThat(fleet.type("task add survey --on van").err().replaceAll("\\s+", " "))
+                  .contains("does not accept shared scripts", ACCEPT + "scripts"));
     }
   }
 }

@@ -184,23 +184,20 @@ class StandbyIT {
 
   private void awaitSharedLinks(Integer... ports) {
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(links("van", "shared-.*"))
-                    .allMatch(link -> link.text("state").equals("up"))
-                    .extracting(link -> URI.create(link.text("address")).getPort())
-                    .containsExactlyInAnyOrder(ports));
+        .untilAsserted(() ->
+            assertThat(links("van", "shared-.*"))
+                .allMatch(link -> link.text("state").equals("up"))
+                .extracting(link -> URI.create(link.text("address")).getPort())
+                .containsExactlyInAnyOrder(ports));
   }
 
   private void awaitContact(String machine, String peer) {
     await(machine + " reaches " + peer, TIMEOUT)
-        .until(
-            () ->
-                ask(machine, "swarm.members", Map.of()).docs("members").stream()
-                    .anyMatch(
-                        row ->
-                            row.text("node").equals(peer)
-                                && row.text("state").matches("ok|degraded|critical")));
+        .until(() ->
+            ask(machine, "swarm.members", Map.of()).docs("members").stream()
+                .anyMatch(row ->
+                    row.text("node").equals(peer)
+                        && row.text("state").matches("ok|degraded|critical")));
   }
 
   @CanIgnoreReturnValue

@@ -70,13 +70,11 @@ class TakeoverIT {
     AnswerFields recovered = ask("new", "swarm.recover", Map.of("text", recovery));
     assertThat(recovered.text("node")).isEqualTo("base-2");
     await("the van is back, without a command there", TIMEOUT)
-        .until(
-            () ->
-                ask("new", "node.list", Map.of()).docs("nodes").stream()
-                    .anyMatch(
-                        node ->
-                            node.text("node").equals("van")
-                                && node.text("state").matches("ok|degraded|critical")));
+        .until(() ->
+            ask("new", "node.list", Map.of()).docs("nodes").stream()
+                .anyMatch(node ->
+                    node.text("node").equals("van")
+                        && node.text("state").matches("ok|degraded|critical")));
     ask("new", "swarm.remove", Map.of("node", "base"));
     run("new", Map.of("action", "job"));
     run("new", Map.of("action", "file-get", "params", Map.of("path", map.toString())));
@@ -128,13 +126,12 @@ class TakeoverIT {
     AnswerFields recovered = ask("restored", "swarm.recover", Map.of("text", recovery));
     assertThat(recovered.flag("only_base")).isTrue();
     await(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(reachable("restored")).containsExactly("base", "mast", "van");
-              assertThat(members().texts("came_in")).containsExactly("van");
-              assertThat(members().texts("rejected")).isEmpty();
-              assertThat(members().flag("admits_unknown")).isFalse();
-            });
+        .untilAsserted(() -> {
+          assertThat(reachable("restored")).containsExactly("base", "mast", "van");
+          assertThat(members().texts("came_in")).containsExactly("van");
+          assertThat(members().texts("rejected")).isEmpty();
+          assertThat(members().flag("admits_unknown")).isFalse();
+        });
     assertThat(keyVersion("restored")).isEqualTo(keyVersion("van"));
 
     agents.remove("restored").close();
@@ -228,10 +225,9 @@ class TakeoverIT {
     order.putAll(Map.of("on", "van", "unchecked", true));
     Map<String, Object> id = Map.of("id", ask(operator, "task.add", order).text("id"));
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(ask(operator, "task.show", id).doc("task").text("status"))
-                    .isEqualTo("done"));
+        .untilAsserted(() ->
+            assertThat(ask(operator, "task.show", id).doc("task").text("status"))
+                .isEqualTo("done"));
   }
 
   @CanIgnoreReturnValue

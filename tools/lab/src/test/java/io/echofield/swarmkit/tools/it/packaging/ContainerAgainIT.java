@@ -182,13 +182,12 @@ class ContainerAgainIT extends InLab {
 
   private void awaitLink() {
     await("the link is up", Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(box.ask("link.list", Map.of()).docs("links"))
-                    .as(log())
-                    .filteredOn(link -> link.text("address").matches(".*(127.0.0.1|localhost).*"))
-                    .map(link -> link.text("state"))
-                    .containsExactly("up"));
+        .untilAsserted(() ->
+            assertThat(box.ask("link.list", Map.of()).docs("links"))
+                .as(log())
+                .filteredOn(link -> link.text("address").matches(".*(127.0.0.1|localhost).*"))
+                .map(link -> link.text("state"))
+                .containsExactly("up"));
   }
 
   private void awaitLog(String text) {

@@ -162,20 +162,18 @@ final class ContainerStory {
         .withImagePullPolicy(image -> false)
         .withEnv("ECHOFIELD_JAVA_OPTS", Lab.JAVA_FLAGS)
         .withEnv("ECHOFIELD_CLASS_ARCHIVE", "off")
-        .withCreateContainerCmdModifier(
-            create ->
-                create
-                    .getHostConfig()
-                    .withReadonlyRootfs(true)
-                    .withCapDrop(Capability.ALL)
-                    .withBinds(Bind.parse(prefix + volume + ":" + HOME)))
+        .withCreateContainerCmdModifier(create ->
+            create
+                .getHostConfig()
+                .withReadonlyRootfs(true)
+                .withCapDrop(Capability.ALL)
+                .withBinds(Bind.parse(prefix + volume + ":" + HOME)))
         .waitingFor(Wait.forLogMessage("(?s).+", 1).withStartupTimeout(Waits.ampleTimeout()));
   }
 
   private static GenericContainer<?> limited(GenericContainer<?> node, long megabytes) {
-    return node.withCreateContainerCmdModifier(
-        create ->
-            create.getHostConfig().withMemory(megabytes << 20).withMemorySwap(megabytes << 20));
+    return node.withCreateContainerCmdModifier(create ->
+        create.getHostConfig().withMemory(megabytes << 20).withMemorySwap(megabytes << 20));
   }
 
   /** Runs a container to its end, and returns what it printed. */

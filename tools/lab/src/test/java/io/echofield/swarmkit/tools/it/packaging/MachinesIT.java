@@ -18,10 +18,9 @@ class MachinesIT extends WithPackages {
   @Test
   void packagesHaveTheVersionOfTheirBuild() throws Exception {
     assertThat(names(packages))
-        .allMatch(
-            name ->
-                name.matches(
-                    "echofield(-broker|-lab)?[-_][^/]*\\.(tar\\.gz|deb)|echofield-image-.*\\.tar|Dockerfile|SHA256SUMS"))
+        .allMatch(name ->
+            name.matches(
+                "echofield(-broker|-lab)?[-_][^/]*\\.(tar\\.gz|deb)|echofield-image-.*\\.tar|Dockerfile|SHA256SUMS"))
         .hasSize(9)
         .filteredOn(name -> name.startsWith("echofield"))
         .allMatch(name -> name.matches(".*[-_][0-9.]+[+~]20\\d{12}\\.\\w+(\\.changed)?[-._].*"));

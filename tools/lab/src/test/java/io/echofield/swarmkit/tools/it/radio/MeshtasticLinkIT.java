@@ -108,11 +108,10 @@ class MeshtasticLinkIT {
       other.frames.clear();
       patiently()
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(
-              () -> {
-                boolean unused = send();
-                assertThat(other.frames).contains(FRAME);
-              });
+          .untilAsserted(() -> {
+            boolean unused = send();
+            assertThat(other.frames).contains(FRAME);
+          });
     }
 
     boolean send() {

@@ -77,10 +77,9 @@ class RadioIT extends InLab {
     brokers.get(2).start();
     long healed = System.nanoTime();
     await("all ledgers are equal", EQUAL_MAX)
-        .until(
-            () ->
-                nodes.stream().allMatch(node -> node.taskIds().size() == TASKS)
-                    && nodes.stream().map(Lab.Node::ledger).distinct().count() == 1);
+        .until(() ->
+            nodes.stream().allMatch(node -> node.taskIds().size() == TASKS)
+                && nodes.stream().map(Lab.Node::ledger).distinct().count() == 1);
     double seconds = (System.nanoTime() - healed) / 1e9;
     showsWhoIsBeyond(gate, "near", "far");
     modems.destroyForcibly().waitFor();

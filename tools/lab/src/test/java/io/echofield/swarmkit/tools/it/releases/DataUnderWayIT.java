@@ -117,12 +117,11 @@ class DataUnderWayIT extends WithEarlierRelease {
     publish();
     awaitWaitingMessages(1);
     await("the picture has settled and is on the drive", Lab.START_MAX)
-        .until(
-            () -> {
-              insertDrive(station);
-              return parcels(folder.resolve("drive")).stream()
-                  .anyMatch(parcel -> parcel.length() > SMALL_BYTES);
-            });
+        .until(() -> {
+          insertDrive(station);
+          return parcels(folder.resolve("drive")).stream()
+              .anyMatch(parcel -> parcel.length() > SMALL_BYTES);
+        });
 
     record(trip + "-van.jpg", SMALL_BYTES);
     publish();
@@ -194,11 +193,10 @@ class DataUnderWayIT extends WithEarlierRelease {
     publish();
     awaitMessagesExceptLast(0);
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(base.ask("file.list", Map.of()).docs("transfers"))
-                    .extracting(row -> row.text("status"))
-                    .containsExactly("done", "done", "done", "done"));
+        .untilAsserted(() ->
+            assertThat(base.ask("file.list", Map.of()).docs("transfers"))
+                .extracting(row -> row.text("status"))
+                .containsExactly("done", "done", "done", "done"));
     assertThat(collected("")).isEmptyDirectory();
     assertThat(camera("")).isEmptyDirectory();
     assertThat(folder.resolve("maps")).isEmptyDirectory();
@@ -210,12 +208,11 @@ class DataUnderWayIT extends WithEarlierRelease {
     awaitDeleted("last.jpg");
     for (Lab.Node node : List.of(station, base)) {
       await(Lab.START_MAX)
-          .untilAsserted(
-              () ->
-                  assertThat(node.ask("file.list", Map.of()).docs("sources"))
-                      .filteredOn(row -> row.text("source").equals("camera"))
-                      .extracting(row -> row.text("text"))
-                      .containsExactly("up to date"));
+          .untilAsserted(() ->
+              assertThat(node.ask("file.list", Map.of()).docs("sources"))
+                  .filteredOn(row -> row.text("source").equals("camera"))
+                  .extracting(row -> row.text("text"))
+                  .containsExactly("up to date"));
     }
     publish();
     await(Lab.START_MAX)
@@ -276,22 +273,22 @@ class DataUnderWayIT extends WithEarlierRelease {
         startMachine(
             "station",
             """
-        http: {links: '127.0.0.1:%s'}
-        accept: {files: ['%s']}
-        collect:
-          - {folder: '%s', settle: 1s, delete: 1s}
-          - {topics: [sensors/#], broker: 'mqtt://127.0.0.1:%s'}
-        """
+            http: {links: '127.0.0.1:%s'}
+            accept: {files: ['%s']}
+            collect:
+              - {folder: '%s', settle: 1s, delete: 1s}
+              - {topics: [sensors/#], broker: 'mqtt://127.0.0.1:%s'}
+            """
                     .formatted(stationPort, folder.resolve("maps"), camera(""), broker.port())
                 + stationLinks);
     base =
         startMachine(
             "base",
             """
-        http: {links: '127.0.0.1:%s'}
-        links: [{name: hub, mqtt: 'mqtt://127.0.0.1:%s'}]
-        collected: {broker: hub, folder: '%s'}
-        """
+            http: {links: '127.0.0.1:%s'}
+            links: [{name: hub, mqtt: 'mqtt://127.0.0.1:%s'}]
+            collected: {broker: hub, folder: '%s'}
+            """
                 .formatted(basePort, broker.port(), folder.resolve("collected")));
   }
 
@@ -320,11 +317,10 @@ class DataUnderWayIT extends WithEarlierRelease {
   private void awaitOnVan(String name, boolean expected) {
     await("the van has a part of " + name + ": " + expected, Lab.START_MAX)
         .ignoreException(NoSuchFileException.class)
-        .until(
-            () ->
-                parcels(lab.data("van").resolve("carry/van")).stream()
-                        .anyMatch(parcel -> parcel.contains(" of " + name + "\n"))
-                    == expected);
+        .until(() ->
+            parcels(lab.data("van").resolve("carry/van")).stream()
+                    .anyMatch(parcel -> parcel.contains(" of " + name + "\n"))
+                == expected);
   }
 
   /** Returns the beginning of each parcel. */
@@ -426,13 +422,10 @@ class DataUnderWayIT extends WithEarlierRelease {
   /** Deletes the copy afterwards, so that it would show if it came again. */
   private void awaitPut(String name) throws IOException {
     await(name + " is on the station", Lab.START_MAX)
-        .until(
-            () ->
-                station.ask("file.list", Map.of()).docs("transfers").stream()
-                    .anyMatch(
-                        row ->
-                            row.text("subject").endsWith(name)
-                                && row.text("status").equals("done")));
+        .until(() ->
+            station.ask("file.list", Map.of()).docs("transfers").stream()
+                .anyMatch(row ->
+                    row.text("subject").endsWith(name) && row.text("status").equals("done")));
     Path copy = folder.resolve("maps").resolve(name);
     assertThat(Files.mismatch(copy, folder.resolve(name))).as(name).isEqualTo(-1);
     Files.delete(copy);
@@ -458,20 +451,16 @@ class DataUnderWayIT extends WithEarlierRelease {
 
   private void awaitWaitingMessages(long count) {
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(station.ask("file.list", Map.of()).docs("sources"))
-                    .anyMatch(
-                        row ->
-                            row.has("waiting_messages")
-                                && row.number("waiting_messages") == count));
+        .untilAsserted(() ->
+            assertThat(station.ask("file.list", Map.of()).docs("sources"))
+                .anyMatch(
+                    row -> row.has("waiting_messages") && row.number("waiting_messages") == count));
   }
 
   private void awaitMessagesExceptLast(int count) {
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(folder.resolve("messages")))
-                    .isEqualTo(messages.subList(0, messages.size() - count)));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(folder.resolve("messages")))
+                .isEqualTo(messages.subList(0, messages.size() - count)));
   }
 }

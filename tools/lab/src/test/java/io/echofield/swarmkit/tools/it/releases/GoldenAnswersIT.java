@@ -116,11 +116,11 @@ class GoldenAnswersIT {
   /** Alerts fail, because the broker is no web server. Rules would act on the state of the host. */
   private String baseConfig(FieldBroker broker) {
     return """
-        notices: {to: 'http://127.0.0.1:%s/'}
-        remediation: {rules: []}
-        collected: {folder: '%s'}
-        accept: {drives: true}
-        """
+    notices: {to: 'http://127.0.0.1:%s/'}
+    remediation: {rules: []}
+    collected: {folder: '%s'}
+    accept: {drives: true}
+    """
         .formatted(broker.port(), folder.resolve("collected"));
   }
 

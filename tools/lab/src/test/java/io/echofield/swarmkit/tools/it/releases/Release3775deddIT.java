@@ -61,12 +61,8 @@ class Release3775deddIT extends WithEarlierRelease {
     String id =
         base.ask("task.add", Map.of("action", "hang", "on", "van", "unchecked", true)).text("id");
     await(Lab.START_MAX)
-        .until(
-            () ->
-                base.ask("task.show", Map.of("id", id))
-                    .doc("task")
-                    .text("status")
-                    .equals("running"));
+        .until(() ->
+            base.ask("task.show", Map.of("id", id)).doc("task").text("status").equals("running"));
     Lab.Result cancelled = lab.runProgram(command(now, "task cancel " + id + " --wait -n base"));
     assertThat(cancelled.exit()).isOne();
     assertThat(cancelled.err()).contains("cancelled but still running");

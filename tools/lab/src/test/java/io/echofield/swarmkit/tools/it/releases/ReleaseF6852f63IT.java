@@ -48,13 +48,12 @@ class ReleaseF6852f63IT extends WithEarlierRelease {
     base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
     van.ask("join", Map.of("code", base.ask("swarm.invite", Map.of()).text("code")));
     await(Lab.START_MAX)
-        .until(
-            () ->
-                base.calls()
-                    .call("task.actions", Map.of("node", "van"))
-                    .document()
-                    .toString()
-                    .contains("run-command"));
+        .until(() ->
+            base.calls()
+                .call("task.actions", Map.of("node", "van"))
+                .document()
+                .toString()
+                .contains("run-command"));
 
     for (String option : List.of("", " --unchecked")) {
       String line = "echo new | \"$0\" run -n base --on van --stdin" + option + " -- echo ran";

@@ -63,9 +63,8 @@ class ReleasedAnswersIT extends InLab {
         .until(() -> HEARD.contains(base.sees("van")) && HEARD.contains(van.sees("base")));
     String id = string(ask(base, "task add notify --param text=hello --on van"), "id");
     await("it is done", Lab.START_MAX)
-        .until(
-            () ->
-                base.ask("task.show", Map.of("id", id)).doc("task").text("status").equals("done"));
+        .until(() ->
+            base.ask("task.show", Map.of("id", id)).doc("task").text("status").equals("done"));
     // For a node that is not there, so that it is still open when it is cancelled.
     String add = "task add collect-diagnostics --label site=away --unchecked --expires 1h --after ";
     String later = string(ask(base, add + id), "id");
@@ -162,12 +161,11 @@ class ReleasedAnswersIT extends InLab {
 
   private static void add(SortedSet<String> fields, String path, Object value) {
     if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (name, below) -> {
-            String here = path.isEmpty() ? name.toString() : path + "." + name;
-            fields.add(here);
-            add(fields, here, below);
-          });
+      map.forEach((name, below) -> {
+        String here = path.isEmpty() ? name.toString() : path + "." + name;
+        fields.add(here);
+        add(fields, here, below);
+      });
     } else if (value instanceof List<?> list) {
       list.forEach(element -> add(fields, path + "[]", element));
     }
@@ -175,13 +173,11 @@ class ReleasedAnswersIT extends InLab {
 
   private void compare() throws IOException {
     StringBuilder text = new StringBuilder();
-    found.forEach(
-        (command, fields) ->
-            text.append(command)
-                .append('\n')
-                .append(
-                    String.join("\n", Paragraph.wrap("  ", "  ", String.join(" ", fields), 100)))
-                .append('\n'));
+    found.forEach((command, fields) ->
+        text.append(command)
+            .append('\n')
+            .append(String.join("\n", Paragraph.wrap("  ", "  ", String.join(" ", fields), 100)))
+            .append('\n'));
     String file = System.getProperty("echofield.released", "");
     if (!file.isEmpty()) {
       Files.writeString(Path.of(file), text);

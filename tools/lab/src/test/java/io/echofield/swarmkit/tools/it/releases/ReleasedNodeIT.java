@@ -54,9 +54,8 @@ class ReleasedNodeIT extends InLab {
 
   private static boolean hasAbsence(Lab.Node node) {
     return node.ask("task.list", Map.of()).docs("tasks").stream()
-        .anyMatch(
-            task ->
-                task.text("action").equals("swarm-presence") && task.text("status").equals("done"));
+        .anyMatch(task ->
+            task.text("action").equals("swarm-presence") && task.text("status").equals("done"));
   }
 
   private static boolean done(Lab.Node node, String id) {

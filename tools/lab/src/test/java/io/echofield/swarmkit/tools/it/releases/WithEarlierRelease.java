@@ -110,13 +110,12 @@ abstract class WithEarlierRelease extends InLab {
     van = start(then, "van");
     Lab.Node sender = base;
     await("the last put wins there too", Lab.START_MAX)
-        .until(
-            () ->
-                sender.ask("file.list", Map.of()).docs("transfers").stream()
-                    .filter(one -> one.text("subject").endsWith("/version"))
-                    .map(one -> one.text("status"))
-                    .toList()
-                    .equals(List.of("done", release.overtakenPut())));
+        .until(() ->
+            sender.ask("file.list", Map.of()).docs("transfers").stream()
+                .filter(one -> one.text("subject").endsWith("/version"))
+                .map(one -> one.text("status"))
+                .toList()
+                .equals(List.of("done", release.overtakenPut())));
     assertThat(maps.resolve("version")).hasContent("newer");
     awaitEqual(base, van);
     return new Pair(base, van);
@@ -137,11 +136,10 @@ abstract class WithEarlierRelease extends InLab {
         .until(() -> base.ask("swarm.encrypt", Map.of()).docs("waiting_for").isEmpty());
     for (String call : List.of("agent.pause", "agent.resume")) {
       await(Lab.START_MAX)
-          .untilAsserted(
-              () ->
-                  assertThat(base.ask(call, Map.of("on", "van")).docs("machines"))
-                      .extracting(row -> row.text("state"))
-                      .containsExactly("applied"));
+          .untilAsserted(() ->
+              assertThat(base.ask(call, Map.of("on", "van")).docs("machines"))
+                  .extracting(row -> row.text("state"))
+                  .containsExactly("applied"));
     }
     aSharedScriptRollsOverBoth(base, van);
     if (baseIsEarlier) {
@@ -197,12 +195,11 @@ abstract class WithEarlierRelease extends InLab {
 
     base.ask("config.share", Map.of("text", keys.mask(yaml)));
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(base.ask("config.shared", Map.of()).docs("settings"))
-                    .flatMap(file -> file.docs("nodes"))
-                    .extracting(row -> row.text("state"))
-                    .containsExactly("applied"));
+        .untilAsserted(() ->
+            assertThat(base.ask("config.shared", Map.of()).docs("settings"))
+                .flatMap(file -> file.docs("nodes"))
+                .extracting(row -> row.text("state"))
+                .containsExactly("applied"));
     return base.ask("config.show", Map.of("effective", true)).docs("settings").stream()
         .collect(Collectors.toMap(row -> row.text("setting"), row -> row.text("value")));
   }
@@ -218,23 +215,20 @@ abstract class WithEarlierRelease extends InLab {
             "scripts",
             Map.of("hello", "#!/bin/sh\necho hello\n# " + noise + "\n")));
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        base.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes"))
-                    .extracting(row -> row.text("state") + row.text("detail"))
-                    .containsExactly("applied", "applied"));
+        .untilAsserted(() ->
+            assertThat(base.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes"))
+                .extracting(row -> row.text("state") + row.text("detail"))
+                .containsExactly("applied", "applied"));
     String roll =
         base.ask("task.add", Map.of("action", "hello", "all", true, "batch", 1, "unchecked", true))
             .text("id");
 
     for (Lab.Node asked : List.of(base, van)) {
       await(Lab.START_MAX)
-          .untilAsserted(
-              () ->
-                  assertThat(asked.ask("task.show", Map.of("id", roll)).docs("machines"))
-                      .extracting(row -> row.text("status") + " " + row.text("text"))
-                      .containsExactly("done hello", "done hello"));
+          .untilAsserted(() ->
+              assertThat(asked.ask("task.show", Map.of("id", roll)).docs("machines"))
+                  .extracting(row -> row.text("status") + " " + row.text("text"))
+                  .containsExactly("done hello", "done hello"));
     }
   }
 
@@ -309,11 +303,10 @@ abstract class WithEarlierRelease extends InLab {
 
   private static void awaitVersions(Lab.Node asked, String base, String van) {
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(asked.ask("node.list", Map.of()).docs("nodes"))
-                    .extracting(node -> node.text("node") + " " + node.text("version"))
-                    .containsExactlyInAnyOrder("base " + base, "van " + van));
+        .untilAsserted(() ->
+            assertThat(asked.ask("node.list", Map.of()).docs("nodes"))
+                .extracting(node -> node.text("node") + " " + node.text("version"))
+                .containsExactlyInAnyOrder("base " + base, "van " + van));
   }
 
   private String order(Path home) throws Exception {

@@ -140,10 +140,9 @@ class EncryptionIT extends InLab {
     // The shared settings restart the links, and a new tail lacks what peers have confirmed.
     String unused = base.addNotify(TEXT);
     await("the search finds what is plain", Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
-                    .allMatch(found -> found.containsAll(List.of(TEXT, ACTION, OUTPUT))));
+        .untilAsserted(() ->
+            assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
+                .allMatch(found -> found.containsAll(List.of(TEXT, ACTION, OUTPUT))));
     assertThat(type("status -n base").out()).contains("echofield swarm encrypt");
     assertThat(run("link show stranger -n base").out()).contains("everything");
     assertThat(type("swarm encrypt -n base").exit()).isEqualTo(Exit.USAGE);
@@ -171,10 +170,9 @@ class EncryptionIT extends InLab {
     await("all have the task", Lab.START_MAX)
         .until(() -> back.taskIds().contains(task) && upgraded.taskIds().contains(task));
     await("nothing plain is left", Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
-                    .allMatch(Set::isEmpty));
+        .untilAsserted(() ->
+            assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
+                .allMatch(Set::isEmpty));
     anEarlierVersionCannotJoin(base, released(released, "newcomer"));
   }
 

@@ -95,9 +95,8 @@ final class SecretSearch {
     Stream<String> encoded =
         IntStream.range(0, 3)
             .mapToObj(skip -> word.substring(skip, skip + (word.length() - skip) / 3 * 3))
-            .map(
-                part ->
-                    Base64.getEncoder().encodeToString(part.getBytes(StandardCharsets.US_ASCII)));
+            .map(part ->
+                Base64.getEncoder().encodeToString(part.getBytes(StandardCharsets.US_ASCII)));
     return Stream.concat(Stream.of(word), encoded);
   }
 }

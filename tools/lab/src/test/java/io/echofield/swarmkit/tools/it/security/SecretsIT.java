@@ -44,10 +44,9 @@ class SecretsIT extends InLab {
     ok("task", "add", "collect-diagnostics", "-n", "base", "--on", "van");
     ok("task", "add", "collect-diagnostics", "-n", "base");
     await("both ran", Lab.START_MAX)
-        .until(
-            () ->
-                base.ask("task.list", Map.of()).docs("tasks").stream()
-                    .allMatch(task -> task.text("status").equals("done")));
+        .until(() ->
+            base.ask("task.list", Map.of()).docs("tasks").stream()
+                .allMatch(task -> task.text("status").equals("done")));
 
     Set<String> secrets = new TreeSet<>();
     for (Lab.Node node : List.of(base, van)) {

@@ -138,11 +138,10 @@ class SlowCallersIT extends InLab {
   /** Runs a step, and fails if the test is idle for longer than this meanwhile. */
   private static void ends(Duration idleMax, Step step) throws Exception {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              step.run();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          step.run();
+          return null;
+        });
     Thread thread = new Thread(task, "step");
     thread.setDaemon(true);
     thread.start();

@@ -112,10 +112,9 @@ class AdministrationIT extends InLab {
   /** Returns the broker's process once the node is linked to it. */
   private ProcessHandle broker() {
     await("the link to the broker is up", Lab.START_MAX)
-        .until(
-            () ->
-                base.ask("link.list", Map.of()).docs("links").stream()
-                    .anyMatch(link -> link.text("state").equals("up")));
+        .until(() ->
+            base.ask("link.list", Map.of()).docs("links").stream()
+                .anyMatch(link -> link.text("state").equals("up")));
     return base.process()
         .children()
         .filter(child -> Lab.commandLine(child).contains("BrokerMain"))

@@ -32,7 +32,8 @@ class ConfigCheckIT extends InLab {
           checks: {%s}
         remediation:
           rules:
-        %s"""
+        %s\
+        """
             .formatted(lab.data("van"), checks, rules.indent(4));
     return Files.writeString(folder.resolve("van.yaml"), yaml);
   }

@@ -139,12 +139,11 @@ class ConfigShareIT extends InLab {
     assertThat(lab.run("config", "accept", "--remove", "scripts", "-n", "van").exit()).isZero();
     // It is applied when no action runs.
     await(Lab.START_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(van.ask("config.show", Map.of()).docs("settings"))
-                    .extracting(one -> one.text("setting"))
-                    .contains("labels.site")
-                    .doesNotContain("scripts.update-maps", "schedules.update-maps"));
+        .untilAsserted(() ->
+            assertThat(van.ask("config.show", Map.of()).docs("settings"))
+                .extracting(one -> one.text("setting"))
+                .contains("labels.site")
+                .doesNotContain("scripts.update-maps", "schedules.update-maps"));
   }
 
   @Test
@@ -180,15 +179,14 @@ class ConfigShareIT extends InLab {
 
   private static void awaitState(Lab.Node node, String state) {
     await(Lab.START_MAX)
-        .until(
-            () ->
-                node.ask("config.shared", Map.of())
-                    .docs("settings")
-                    .get(0)
-                    .docs("nodes")
-                    .get(0)
-                    .text("state")
-                    .equals(state));
+        .until(() ->
+            node.ask("config.shared", Map.of())
+                .docs("settings")
+                .get(0)
+                .docs("nodes")
+                .get(0)
+                .text("state")
+                .equals(state));
   }
 
   private Lab.Node start() throws IOException {

@@ -161,11 +161,11 @@ class FullDiskIT {
         Files.writeString(
             folder.resolve("small.yaml"),
             """
-    node_id: small
-    data_dir: %s
-    health: {interval: 1s, checks: {plugin: {web: %s}}}
-    remediation: {mode: auto, rules: [{when: web down, do: {command: /usr/bin/touch %s}}]}
-    """
+            node_id: small
+            data_dir: %s
+            health: {interval: 1s, checks: {plugin: {web: %s}}}
+            remediation: {mode: auto, rules: [{when: web down, do: {command: /usr/bin/touch %s}}]}
+            """
                 .formatted(data, check, up));
     List<String> run =
         List.of(lab.home().resolve("bin/echofield").toString(), "agent", "run", "-c", "" + config);
@@ -194,12 +194,11 @@ class FullDiskIT {
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
     assertThat(status.out()).contains("small is critical", "no space left");
     assertThat(lab.run("status", "-n", "small", "-o", "json").json().docs("problems"))
-        .anySatisfy(
-            problem -> {
-              assertThat(problem.text("code")).isEqualTo("store-full");
-              assertThat(problem.text("who")).isEqualTo("you");
-              assertThat(problem.text("next")).isNotEmpty();
-            });
+        .anySatisfy(problem -> {
+          assertThat(problem.text("code")).isEqualTo("store-full");
+          assertThat(problem.text("who")).isEqualTo("you");
+          assertThat(problem.text("next")).isNotEmpty();
+        });
     Lab.Result health = lab.run("health", "show", "-n", "small");
     assertThat(health.exit()).isEqualTo(2);
     assertThat(health.out()).contains("store_full", "critical", "no space left");

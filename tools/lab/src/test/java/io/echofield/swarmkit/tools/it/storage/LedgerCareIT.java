@@ -143,12 +143,8 @@ class LedgerCareIT extends InLab {
 
   private static void awaitDone(Lab.Node node, String task) {
     await(TIMEOUT)
-        .until(
-            () ->
-                node.ask("task.show", Map.of("id", task))
-                    .doc("task")
-                    .text("status")
-                    .equals("done"));
+        .until(() ->
+            node.ask("task.show", Map.of("id", task)).doc("task").text("status").equals("done"));
   }
 
   private Path segment() throws IOException {

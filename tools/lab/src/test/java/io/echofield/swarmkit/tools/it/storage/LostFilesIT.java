@@ -54,10 +54,9 @@ class LostFilesIT {
 
   private static void awaitProblem(OrderedFleet fleet, String code, boolean shown) {
     await(code + " is shown: " + shown, OrderedFleet.TIMEOUT)
-        .until(
-            () ->
-                fleet.ask("status", Map.of()).docs("problems").stream()
-                        .anyMatch(problem -> problem.text("code").endsWith(code))
-                    == shown);
+        .until(() ->
+            fleet.ask("status", Map.of()).docs("problems").stream()
+                    .anyMatch(problem -> problem.text("code").endsWith(code))
+                == shown);
   }
 }

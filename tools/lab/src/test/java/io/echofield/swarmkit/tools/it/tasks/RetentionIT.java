@@ -179,11 +179,10 @@ class RetentionIT extends InLab {
       boolean whileArchiving = round % 2 == 0;
       await("it works on a floor", Lab.START_MAX)
           .pollInterval(Duration.ofMillis(5))
-          .until(
-              () ->
-                  !before.containsAll(archived())
-                      || (whileArchiving
-                          && Files.exists(lab.data("base").resolve("archive/draft.tmp"))));
+          .until(() ->
+              !before.containsAll(archived())
+                  || (whileArchiving
+                      && Files.exists(lab.data("base").resolve("archive/draft.tmp"))));
       TimeUnit.MILLISECONDS.sleep(40L * round);
       base.kill9();
       run("ledger verify --data-dir " + lab.data("base"));
@@ -193,16 +192,14 @@ class RetentionIT extends InLab {
     await("all that is due has gone", Lab.START_MAX).until(() -> keep(last).number("tasks") < 190);
     run("ledger verify -n base");
     await("each task is in the ledger or in the archive, once and done", Lab.START_MAX)
-        .untilAsserted(
-            () -> {
-              List<AnswerFields> tasks = list(last, false);
-              tasks.addAll(list(last, true));
-              assertThat(tasks)
-                  .allMatch(
-                      task -> task.text("status").equals("done") && task.number("attempts") == 1);
-              assertThat(tasks.stream().map(task -> task.text("id")).sorted())
-                  .containsExactlyElementsOf(all.stream().sorted().toList());
-            });
+        .untilAsserted(() -> {
+          List<AnswerFields> tasks = list(last, false);
+          tasks.addAll(list(last, true));
+          assertThat(tasks)
+              .allMatch(task -> task.text("status").equals("done") && task.number("attempts") == 1);
+          assertThat(tasks.stream().map(task -> task.text("id")).sorted())
+              .containsExactlyElementsOf(all.stream().sorted().toList());
+        });
   }
 
   private static List<AnswerFields> list(Lab.Node node, boolean archived) {
@@ -243,12 +240,9 @@ class RetentionIT extends InLab {
   private static List<String> fill(Lab.Node node, int tasks) {
     List<String> ids = addMany(node, tasks);
     await("all are done", Lab.START_MAX)
-        .until(
-            () ->
-                node.ask("task.list", Map.of("status", "done", "limit", 1))
-                        .doc("counts")
-                        .number("done")
-                    >= tasks);
+        .until(() ->
+            node.ask("task.list", Map.of("status", "done", "limit", 1)).doc("counts").number("done")
+                >= tasks);
     return ids;
   }
 
@@ -260,11 +254,10 @@ class RetentionIT extends InLab {
 
   private static void awaitForgotten(Lab.Node base, String task, Lab.Node... others) {
     await("all have forgotten the same", Lab.START_MAX)
-        .until(
-            () ->
-                !base.taskIds().contains(task)
-                    && Stream.of(others).allMatch(other -> other.ledger().equals(base.ledger()))
-                    && keep(base).number("tasks") < 125);
+        .until(() ->
+            !base.taskIds().contains(task)
+                && Stream.of(others).allMatch(other -> other.ledger().equals(base.ledger()))
+                && keep(base).number("tasks") < 125);
   }
 
   private static String status(Lab.Node node, String task) {

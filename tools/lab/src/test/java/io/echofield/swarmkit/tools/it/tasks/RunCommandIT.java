@@ -363,15 +363,14 @@ class RunCommandIT {
 
     String further = fleet.add("run --on van-22 --no-wait -- true");
     await(TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .agent("van-22")
-                    .api()
-                    .call("why.task", Map.of("id", further))
-                    .document()
-                    .toString()
-                    .contains("16 commands are already running"));
+        .until(() ->
+            fleet
+                .agent("van-22")
+                .api()
+                .call("why.task", Map.of("id", further))
+                .document()
+                .toString()
+                .contains("16 commands are already running"));
     assertThat(fleet.type("task cancel --wait " + hung.remove(0)).exit()).isZero();
     await(TIMEOUT).until(() -> status(further).equals("done"));
 

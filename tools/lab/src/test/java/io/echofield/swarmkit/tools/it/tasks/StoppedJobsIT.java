@@ -58,10 +58,8 @@ class StoppedJobsIT {
         .startsWith("echofield task cancel " + hung.substring(0, 8));
     assertThat(fleet.type("status").out()).contains("hang is blocking other work on van-1");
     await(TIMEOUT.multipliedBy(2))
-        .until(
-            () ->
-                Files.readString(alerts)
-                    .contains("hang is still running and holds up update-maps"));
+        .until(() ->
+            Files.readString(alerts).contains("hang is still running and holds up update-maps"));
 
     assertThat(fleet.type("task cancel " + hung).out()).startsWith("cancelling " + hung);
     assertThat(fleet.type("task show " + hung + " --wait").out()).isEqualTo("cleaning\n");
@@ -134,14 +132,13 @@ class StoppedJobsIT {
   private String hang(String where) {
     String id = fleet.add("task add hang --unchecked " + where);
     await(TIMEOUT)
-        .until(
-            () ->
-                Files.exists(fleet.file(VAN, "pid"))
-                    && fleet.group(id).docs("machines").stream()
-                        .findFirst()
-                        .orElse(task(id))
-                        .text("status")
-                        .equals("running"));
+        .until(() ->
+            Files.exists(fleet.file(VAN, "pid"))
+                && fleet.group(id).docs("machines").stream()
+                    .findFirst()
+                    .orElse(task(id))
+                    .text("status")
+                    .equals("running"));
     return id;
   }
 

@@ -242,33 +242,33 @@ class ChosenTestsIT {
 
   private static String limit(String max, String body) {
     return """
-        package p;
+    package p;
 
-        public class Limit {
-          public static final int MAX = %s;
+    public class Limit {
+      public static final int MAX = %s;
 
-          public static int twice(int n) {
-            %s
-          }
-        }
-        """
+      public static int twice(int n) {
+        %s
+      }
+    }
+    """
         .formatted(max, body);
   }
 
   private static String test(String place, String name, String claim) {
     return """
-        package %s;
+    package %s;
 
-        import org.junit.jupiter.api.Assertions;
-        import org.junit.jupiter.api.Test;
+    import org.junit.jupiter.api.Assertions;
+    import org.junit.jupiter.api.Test;
 
-        class %s {
-          @Test
-          void holds() {
-            Assertions.assertTrue(%s);
-          }
-        }
-        """
+    class %s {
+      @Test
+      void holds() {
+        Assertions.assertTrue(%s);
+      }
+    }
+    """
         .formatted(place, name, claim);
   }
 

@@ -196,9 +196,8 @@ class TransferCargoIT {
     String task = fleet.add("run --on station --no-wait -- seq 20000");
     carry(drive, BASE, STATION);
     await("the command has ended", TIMEOUT)
-        .until(
-            () ->
-                fleet.type(STATION, "task show " + task + " --wait", Optional.empty()).exit() == 0);
+        .until(() ->
+            fleet.type(STATION, "task show " + task + " --wait", Optional.empty()).exit() == 0);
     restartAll();
     carry(drive, STATION, BASE);
 

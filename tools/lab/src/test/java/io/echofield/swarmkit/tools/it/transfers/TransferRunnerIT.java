@@ -79,12 +79,11 @@ class TransferRunnerIT {
 
   private void awaitText(String id, String text) {
     await(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(transfers())
-                    .filteredOn(one -> one.text("id").equals(id))
-                    .extracting(one -> one.text("text"))
-                    .containsExactly(text));
+        .untilAsserted(() ->
+            assertThat(transfers())
+                .filteredOn(one -> one.text("id").equals(id))
+                .extracting(one -> one.text("text"))
+                .containsExactly(text));
   }
 
   @Test

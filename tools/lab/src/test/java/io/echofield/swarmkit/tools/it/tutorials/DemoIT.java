@@ -45,12 +45,11 @@ class DemoIT extends InLab {
         .extracting(node -> node.text("ledger"))
         .hasSameElementsAs(List.of(demo.docs("nodes").get(0).text("ledger")));
     assertThat(demo.docs("nodes"))
-        .allSatisfy(
-            node -> {
-              assertThat(node.text("ledger")).hasSize(64);
-              assertThat(node.number("tasks")).isGreaterThanOrEqualTo(6);
-              assertThat(node.number("done")).isEqualTo(node.number("tasks"));
-            });
+        .allSatisfy(node -> {
+          assertThat(node.text("ledger")).hasSize(64);
+          assertThat(node.number("tasks")).isGreaterThanOrEqualTo(6);
+          assertThat(node.number("done")).isEqualTo(node.number("tasks"));
+        });
     assertThat(demo.docs("tasks"))
         .extracting(task -> task.text("side"))
         .contains("together", "repair", "cut-off", "rest");

@@ -112,17 +112,15 @@ class ReadmeIT {
   /** People type slower than an agent starts. */
   private static void awaitAgents(Lab lab, int count) {
     await(count + " agents run, with their brokers", Lab.START_MAX)
-        .untilAsserted(
-            () -> {
-              List<Lab.Node> nodes = lab.registered();
-              assertThat(nodes).hasSize(count);
-              assertThat(nodes)
-                  .allMatch(
-                      node -> {
-                        String broker = node.ask("status", Map.of()).text("broker");
-                        return broker.isEmpty() || broker.endsWith(" running");
-                      });
-            });
+        .untilAsserted(() -> {
+          List<Lab.Node> nodes = lab.registered();
+          assertThat(nodes).hasSize(count);
+          assertThat(nodes)
+              .allMatch(node -> {
+                String broker = node.ask("status", Map.of()).text("broker");
+                return broker.isEmpty() || broker.endsWith(" running");
+              });
+        });
   }
 
   private static int count(Pattern pattern, String text) {

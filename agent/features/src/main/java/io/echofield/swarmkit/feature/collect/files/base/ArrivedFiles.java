@@ -62,9 +62,8 @@ final class ArrivedFiles {
     isStale |=
         missing.getFiles() > 0
             && segments.stream()
-                .anyMatch(
-                    one ->
-                        TimeUnit.NANOSECONDS.toSeconds(one.getModified()) <= missing.getLatest());
+                .anyMatch(one ->
+                    TimeUnit.NANOSECONDS.toSeconds(one.getModified()) <= missing.getLatest());
     try {
       int before = rewinds;
       rewinds = log.add(position, piece, segments);

@@ -226,9 +226,8 @@ final class CarriedPieces {
     // skipped piece does not contain what is missing.
     List<FileSegment> storable =
         salvage.missing().stream()
-            .filter(
-                segment ->
-                    salvage.noRoom().isPresent() || (segment.getOffset() == 0 && !offer.getSkip()))
+            .filter(segment ->
+                salvage.noRoom().isPresent() || (segment.getOffset() == 0 && !offer.getSkip()))
             .toList();
     // A file that changed while it was packed will never match its hash.
     if (salvage.refused() && !storable.isEmpty() && mayBeOnlyCopy(offer, storable)) {

@@ -46,14 +46,13 @@ final class FailureMarkers {
   private static Optional<PieceFailure> parse(String name) {
     return Optional.of(NAME.matcher(name))
         .filter(Matcher::matches)
-        .map(
-            parts ->
-                PieceFailure.newBuilder()
-                    .setRefused(parts.group(1).equals("refused"))
-                    .setFirst(Long.parseLong(parts.group(2)))
-                    .setLast(Long.parseLong(parts.group(3)))
-                    .setSegments(ByteString.copyFrom(Base64.getUrlDecoder().decode(parts.group(4))))
-                    .build());
+        .map(parts ->
+            PieceFailure.newBuilder()
+                .setRefused(parts.group(1).equals("refused"))
+                .setFirst(Long.parseLong(parts.group(2)))
+                .setLast(Long.parseLong(parts.group(3)))
+                .setSegments(ByteString.copyFrom(Base64.getUrlDecoder().decode(parts.group(4))))
+                .build());
   }
 
   /** Durably adds a failure. */

@@ -155,10 +155,9 @@ final class PieceStore {
     // A record may date from before a restore. Only the last piece of joined failures has surely
     // failed.
     if (inbox(key).failures().all().stream()
-        .anyMatch(
-            failure ->
-                (record.isPresent() ? failure.getLast() : failure.getFirst()) <= number
-                    && number <= failure.getLast())) {
+        .anyMatch(failure ->
+            (record.isPresent() ? failure.getLast() : failure.getFirst()) <= number
+                && number <= failure.getLast())) {
       return Optional.empty();
     } else if (record.isPresent()) {
       return record.filter(found -> found.getState() != PieceRecord.State.MISSED);
@@ -185,12 +184,11 @@ final class PieceStore {
     Map<Long, String> refusals =
         refusalsBySource.getOrDefault(key, Collections.emptyNavigableMap());
     return inbox(key).failures().all().stream()
-        .map(
-            failure ->
-                failure.toBuilder()
-                    .setRefusal(
-                        failure.getRefused() ? refusals.getOrDefault(failure.getLast(), "") : "")
-                    .build())
+        .map(failure ->
+            failure.toBuilder()
+                .setRefusal(
+                    failure.getRefused() ? refusals.getOrDefault(failure.getLast(), "") : "")
+                .build())
         .toList();
   }
 

@@ -182,12 +182,11 @@ public final class SourceInbox {
     return tree.entries(folder).stream()
         .map(path -> MARKER.matcher(TreePaths.name(path)))
         .filter(Matcher::matches)
-        .map(
-            name ->
-                StreamPosition.newBuilder()
-                    .setNumber(Long.parseLong(name.group(1)))
-                    .setPiece(ProtoBytes.proto(Bytes.ofHex(name.group(2))))
-                    .build())
+        .map(name ->
+            StreamPosition.newBuilder()
+                .setNumber(Long.parseLong(name.group(1)))
+                .setPiece(ProtoBytes.proto(Bytes.ofHex(name.group(2))))
+                .build())
         .toList();
   }
 

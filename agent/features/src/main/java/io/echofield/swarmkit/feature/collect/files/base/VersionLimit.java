@@ -81,10 +81,9 @@ final class VersionLimit {
         .get(path)
         .map(TOTAL::matcher)
         .filter(Matcher::matches)
-        .map(
-            numbers ->
-                new OlderVersions.Total(
-                    Long.parseLong(numbers.group(1)), Long.parseLong(numbers.group(2))))
+        .map(numbers ->
+            new OlderVersions.Total(
+                Long.parseLong(numbers.group(1)), Long.parseLong(numbers.group(2))))
         .orElse(OlderVersions.Total.NONE);
   }
 

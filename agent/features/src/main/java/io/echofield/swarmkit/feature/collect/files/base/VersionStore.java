@@ -258,10 +258,9 @@ final class VersionStore {
   private boolean continues(IncomingVersion version, String earlier) throws IOException {
     return !PieceFormat.isNewFile(version.segment())
         && tree.stat(earlier)
-            .filter(
-                stat ->
-                    stat.size() < version.size()
-                        || stat.modifiedNanos() < version.segment().getModified())
+            .filter(stat ->
+                stat.size() < version.size()
+                    || stat.modifiedNanos() < version.segment().getModified())
             .isPresent();
   }
 

@@ -45,15 +45,14 @@ final class DueQueue {
     }
     earliestDueMillis = Long.MAX_VALUE;
     earliestSweepMillis = nowMillis + sweepGapMillis;
-    queue.retain(
-        item -> {
-          if (item.value() <= nowMillis) {
-            action.accept(item.path());
-            return false;
-          }
-          earliestDueMillis = Math.min(earliestDueMillis, item.value());
-          return true;
-        });
+    queue.retain(item -> {
+      if (item.value() <= nowMillis) {
+        action.accept(item.path());
+        return false;
+      }
+      earliestDueMillis = Math.min(earliestDueMillis, item.value());
+      return true;
+    });
   }
 
   /** Removes the paths that fail a test, whether or not they are due. */

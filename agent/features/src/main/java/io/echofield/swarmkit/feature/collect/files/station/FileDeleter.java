@@ -249,17 +249,16 @@ final class FileDeleter {
 
   private void selectOldest(SourceDisks.Disk disk) {
     oldest.clear();
-    aging.retain(
-        path -> {
-          TrackedFile file = index.get(path);
-          if (isAging(file) && file.seen().disk() == disk.id()) {
-            oldest.add(aged(path, file));
-          }
-          if (oldest.size() > OLDEST_MAX) {
-            oldest.pollLast();
-          }
-          return isAging(file);
-        });
+    aging.retain(path -> {
+      TrackedFile file = index.get(path);
+      if (isAging(file) && file.seen().disk() == disk.id()) {
+        oldest.add(aged(path, file));
+      }
+      if (oldest.size() > OLDEST_MAX) {
+        oldest.pollLast();
+      }
+      return isAging(file);
+    });
   }
 
   private void retry(String path, SourceDisks.Uses uses) {
@@ -359,22 +358,21 @@ final class FileDeleter {
 
   private void recheckKept() {
     SourceDisks.Uses uses = disks.uses();
-    kept.retain(
-        item -> {
-          TrackedFile file = index.get(item.path());
-          if (file.queue() != Stage.KEPT || file.seen().fingerprint() != item.value()) {
-            return false;
-          }
-          try {
-            if (isInUse(item.path(), file, uses)) {
-              return true;
-            }
-          } catch (IOException e) {
-            // The attempt to delete the file reports the error.
-          }
-          add(item.path(), file);
-          return false;
-        });
+    kept.retain(item -> {
+      TrackedFile file = index.get(item.path());
+      if (file.queue() != Stage.KEPT || file.seen().fingerprint() != item.value()) {
+        return false;
+      }
+      try {
+        if (isInUse(item.path(), file, uses)) {
+          return true;
+        }
+      } catch (IOException e) {
+        // The attempt to delete the file reports the error.
+      }
+      add(item.path(), file);
+      return false;
+    });
     recheckedMillis = clock.getAsLong();
   }
 

@@ -329,14 +329,13 @@ public final class FileSource implements Source, AutoCloseable {
             base,
             start + 1,
             Math.max(CARRIED_PIECE_BYTES_MIN, bytesMax - PieceFormat.HEADER_BYTES_MAX))
-        .map(
-            piece ->
-                new Shipment.Packed(
-                    start,
-                    start + 1,
-                    ProtoBytes.encode(PieceFormat.offer(piece).setFixed(true).build()),
-                    PieceFormat.manifest(piece),
-                    contentOf(piece)));
+        .map(piece ->
+            new Shipment.Packed(
+                start,
+                start + 1,
+                ProtoBytes.encode(PieceFormat.offer(piece).setFixed(true).build()),
+                PieceFormat.manifest(piece),
+                contentOf(piece)));
   }
 
   /**

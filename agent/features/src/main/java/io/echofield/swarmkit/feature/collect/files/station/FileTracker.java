@@ -130,9 +130,8 @@ final class FileTracker implements FileDeleter.Changes {
 
   private void reset(UnaryOperator<TrackedFile> change) throws IOException {
     BiPredicate<FileIndex.Key, TrackedFile> counted = files.losses().counted();
-    index.reset(
-        (key, file) ->
-            counted.test(key, file) ? Optional.empty() : Optional.of(change.apply(file)));
+    index.reset((key, file) ->
+        counted.test(key, file) ? Optional.empty() : Optional.of(change.apply(file)));
     pieceByMovedHash.clear();
     files.missing().reset();
     PathQueue.deleteAll(files.state());
@@ -152,17 +151,15 @@ final class FileTracker implements FileDeleter.Changes {
   void resendAfter(long piece, LongPredicate isAtReceiver, long fixedSinceMillis)
       throws IOException {
     long now = clock.getAsLong();
-    reset(
-        file -> {
-          if (file.delivered().piece() <= piece) {
-            return file;
-          }
-          boolean hasWaited = !isConfirmed(file.delivered()) || file.stage().hasUndeliveredData();
-          return (hasWaited ? file : file.withTimes(file.changedMillis(), now))
-              .undeliveredSince(
-                  hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
-              .withFailures(0);
-        });
+    reset(file -> {
+      if (file.delivered().piece() <= piece) {
+        return file;
+      }
+      boolean hasWaited = !isConfirmed(file.delivered()) || file.stage().hasUndeliveredData();
+      return (hasWaited ? file : file.withTimes(file.changedMillis(), now))
+          .undeliveredSince(hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
+          .withFailures(0);
+    });
   }
 
   /** Restores the order of the waiting files if a scan has filled the queues. */
@@ -271,13 +268,12 @@ final class FileTracker implements FileDeleter.Changes {
     TrackedFile known = index.get(path);
     if (known.queue().hasUndeliveredData() && known.queue() != Stage.READY) {
       checkReady(path, known)
-          .ifPresent(
-              file -> {
-                ready.add(path);
-                files.large().onReady(path, file.record());
-                readyCount++;
-                deleter.ifPresent(running -> running.onFileReady(file.record()));
-              });
+          .ifPresent(file -> {
+            ready.add(path);
+            files.large().onReady(path, file.record());
+            readyCount++;
+            deleter.ifPresent(running -> running.onFileReady(file.record()));
+          });
     } else if (known.queue() == Stage.READY && !known.is(Mark.LASTING)) {
       settleInPlace(path, known);
     }
@@ -505,20 +501,18 @@ final class FileTracker implements FileDeleter.Changes {
   /** Stops counting on failed pieces for the files that were in them under another path. */
   void markMissedUnderOtherPaths(Set<Long> pieces) {
     files.missing().reset();
-    index.forEach(
-        (key, file) -> {
-          Delivered last = file.delivered();
-          if (!pieces.contains(file.homePiece())) {
-            return;
-          }
-          if (last.piece() > file.homePiece()
-              && !(last.renamed() && pieces.contains(last.piece()))) {
-            index.put(key, file.withDelivered(last, last.piece()));
-          } else if (!file.isDelivered() && !file.isInDoubt()) {
-            TrackedFile waiting = file.undeliveredSince(Long.MAX_VALUE, false);
-            index.put(key, file.isQueued() ? waiting.withStage(file.stage()) : waiting);
-          }
-        });
+    index.forEach((key, file) -> {
+      Delivered last = file.delivered();
+      if (!pieces.contains(file.homePiece())) {
+        return;
+      }
+      if (last.piece() > file.homePiece() && !(last.renamed() && pieces.contains(last.piece()))) {
+        index.put(key, file.withDelivered(last, last.piece()));
+      } else if (!file.isDelivered() && !file.isInDoubt()) {
+        TrackedFile waiting = file.undeliveredSince(Long.MAX_VALUE, false);
+        index.put(key, file.isQueued() ? waiting.withStage(file.stage()) : waiting);
+      }
+    });
   }
 
   /**
@@ -577,16 +571,15 @@ final class FileTracker implements FileDeleter.Changes {
     }
     changing.keySet().removeIf(path -> !isUnsettled(index.get(path), now));
     SortedSet<String> unsettled = new TreeSet<>(changing.keySet());
-    settling.retain(
-        path -> {
-          if (unsettled.size() < CHANGING_NAMES_MAX) {
-            TrackedFile file = index.get(path);
-            if (file.queue() == Stage.SETTLING && file.waitingSinceMillis() <= sinceMillis) {
-              unsettled.add(path);
-            }
-          }
-          return true;
-        });
+    settling.retain(path -> {
+      if (unsettled.size() < CHANGING_NAMES_MAX) {
+        TrackedFile file = index.get(path);
+        if (file.queue() == Stage.SETTLING && file.waitingSinceMillis() <= sinceMillis) {
+          unsettled.add(path);
+        }
+      }
+      return true;
+    });
     return new Settling(sinceMillis, !unsettled.isEmpty() && !hasEnded, List.copyOf(unsettled));
   }
 

@@ -113,13 +113,12 @@ final class KeepRules {
   private boolean isNewest(FileIndex.Key key, TrackedFile file) {
     if (!isNewer(newest, index.get(newest), key, file)) {
       newest = key;
-      index.forEach(
-          (otherKey, other) -> {
-            if (isNewer(otherKey, other, key, file)
-                && isNewer(otherKey, other, newest, index.get(newest))) {
-              newest = otherKey;
-            }
-          });
+      index.forEach((otherKey, other) -> {
+        if (isNewer(otherKey, other, key, file)
+            && isNewer(otherKey, other, newest, index.get(newest))) {
+          newest = otherKey;
+        }
+      });
     }
     return newest.equals(key);
   }

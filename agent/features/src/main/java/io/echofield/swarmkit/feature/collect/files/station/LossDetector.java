@@ -62,14 +62,13 @@ final class LossDetector {
     absentDelivered = 0;
     absentWaiting = 0;
     boolean isNewFolder = !losses.isOf(source.folder());
-    index.forEachUnseen(
-        (key, file) -> {
-          if (isNewFolder) {
-            index.remove(key);
-          } else if (complete || file.is(Mark.MISSING)) {
-            review(key, file, disks.contains(file.seen().disk()));
-          }
-        });
+    index.forEachUnseen((key, file) -> {
+      if (isNewFolder) {
+        index.remove(key);
+      } else if (complete || file.is(Mark.MISSING)) {
+        review(key, file, disks.contains(file.seen().disk()));
+      }
+    });
     flush();
     if (index.tally().missingFiles() > 0) {
       index.sync();

@@ -97,16 +97,15 @@ final class LossRecord {
    */
   void count(Map<FileIndex.Key, TrackedFile> files) {
     state.clearCounted();
-    files.forEach(
-        (key, gone) -> {
-          FileLoss.Builder one = FileLosses.ofFile(gone.seen().modifiedSeconds()).toBuilder();
-          state.addCounted(tag(key, gone));
-          if (gone.homePiece() > 0) {
-            ranges.add(branchOf(gone.homePiece()), gone.homePiece(), one.build());
-          } else {
-            addDeleted(key, gone, one.setCause(FileLoss.Cause.DELETED));
-          }
-        });
+    files.forEach((key, gone) -> {
+      FileLoss.Builder one = FileLosses.ofFile(gone.seen().modifiedSeconds()).toBuilder();
+      state.addCounted(tag(key, gone));
+      if (gone.homePiece() > 0) {
+        ranges.add(branchOf(gone.homePiece()), gone.homePiece(), one.build());
+      } else {
+        addDeleted(key, gone, one.setCause(FileLoss.Cause.DELETED));
+      }
+    });
     save();
   }
 
@@ -287,22 +286,20 @@ final class LossRecord {
     long sharedPiece = lastSharedPiece(fork);
     state.addForks(fork);
     ranges.cutAfter(branch -> lastPiece(branch, branch()));
-    ranges.replaceAll(
-        range -> {
-          if (range.getLast() <= lastPiece(range.getBranch(), branch())) {
-            return List.of(withCause(range, FileLoss.Cause.NONE));
-          }
-          DeliveredRange.Builder lacking =
-              (isMissing(range) ? range : withCause(range, cause)).toBuilder();
-          if (isGuess || mayBeRepeated(range)) {
-            lacking.getFilesBuilder().setEstimated(true);
-          }
-          return List.of(lacking.build());
-        });
+    ranges.replaceAll(range -> {
+      if (range.getLast() <= lastPiece(range.getBranch(), branch())) {
+        return List.of(withCause(range, FileLoss.Cause.NONE));
+      }
+      DeliveredRange.Builder lacking =
+          (isMissing(range) ? range : withCause(range, cause)).toBuilder();
+      if (isGuess || mayBeRepeated(range)) {
+        lacking.getFilesBuilder().setEstimated(true);
+      }
+      return List.of(lacking.build());
+    });
     if (branch() == PieceHistory.BRANCHES_MAX) {
-      ranges.replaceAll(
-          range ->
-              isMissing(range) ? giveUp(range) : List.of(range.toBuilder().setBranch(0).build()));
+      ranges.replaceAll(range ->
+          isMissing(range) ? giveUp(range) : List.of(range.toBuilder().setBranch(0).build()));
       state.clearForks();
     }
     if (state.getUnknownPieces().getFirst() > sharedPiece) {
@@ -320,33 +317,30 @@ final class LossRecord {
    */
   private boolean mayBeRepeated(DeliveredRange range) {
     return IntStream.range(0, range.getBranch())
-        .anyMatch(
-            earlier ->
-                IntStream.rangeClosed(earlier + 1, range.getBranch())
-                    .anyMatch(later -> lastPiece(earlier, branch()) > lastPiece(earlier, later)));
+        .anyMatch(earlier ->
+            IntStream.rangeClosed(earlier + 1, range.getBranch())
+                .anyMatch(later -> lastPiece(earlier, branch()) > lastPiece(earlier, later)));
   }
 
   /** Counts the files of confirmed pieces that a restored receiver has since moved past. */
   void loseBetween(long first, long last) {
     ranges.cutAfter(branch -> first - 1);
     ranges.cutAfter(branch -> last);
-    ranges.replaceAll(
-        range ->
-            !isMissing(range) && first <= range.getFirst() && range.getLast() <= last
-                ? giveUpPassed(range)
-                : List.of(range));
+    ranges.replaceAll(range ->
+        !isMissing(range) && first <= range.getFirst() && range.getLast() <= last
+            ? giveUpPassed(range)
+            : List.of(range));
     save();
   }
 
   /** Counts the files of pieces that lead to the present branch, but that its receiver skipped. */
   void loseSkipped(Set<Long> pieces) {
-    ranges.replaceAll(
-        range ->
-            !isMissing(range)
-                    && range.getFirst() == range.getLast()
-                    && pieces.contains(range.getFirst())
-                ? giveUpPassed(range)
-                : List.of(range));
+    ranges.replaceAll(range ->
+        !isMissing(range)
+                && range.getFirst() == range.getLast()
+                && pieces.contains(range.getFirst())
+            ? giveUpPassed(range)
+            : List.of(range));
     save();
   }
 

@@ -46,17 +46,15 @@ final class OfferedFiles {
     }
     Map<Long, List<FileSegment>> segmentsByTime =
         segments.stream().collect(Collectors.groupingBy(FileSegment::getModified));
-    index.forEach(
-        (key, file) -> {
-          if (file.isRenamedUndelivered()) {
-            segmentsByTime.getOrDefault(file.seen().modifiedNanos(), List.of()).stream()
-                .filter(file.seen()::fits)
-                .filter(
-                    one ->
-                        one.getSightingHash() == file.sightingHash(FileIndex.Key.of(one.getPath())))
-                .forEach(one -> renamedOffers.put(ProtoBytes.bytes(one.getHash()), key));
-          }
-        });
+    index.forEach((key, file) -> {
+      if (file.isRenamedUndelivered()) {
+        segmentsByTime.getOrDefault(file.seen().modifiedNanos(), List.of()).stream()
+            .filter(file.seen()::fits)
+            .filter(
+                one -> one.getSightingHash() == file.sightingHash(FileIndex.Key.of(one.getPath())))
+            .forEach(one -> renamedOffers.put(ProtoBytes.bytes(one.getHash()), key));
+      }
+    });
   }
 
   boolean contains(FileIndex.Key key) {

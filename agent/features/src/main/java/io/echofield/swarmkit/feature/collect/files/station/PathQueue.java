@@ -102,11 +102,10 @@ final class PathQueue {
       return;
     }
     LongSummaryStatistics values = new LongSummaryStatistics();
-    retain(
-        item -> {
-          values.accept(item.value());
-          return true;
-        });
+    retain(item -> {
+      values.accept(item.value());
+      return true;
+    });
     if (values.getMin() == values.getMax()) {
       return;
     }
@@ -122,11 +121,10 @@ final class PathQueue {
   }
 
   private void drainTo(Consumer<Item> action) {
-    retain(
-        item -> {
-          action.accept(item);
-          return false;
-        });
+    retain(item -> {
+      action.accept(item);
+      return false;
+    });
   }
 
   Optional<Item> peek() {

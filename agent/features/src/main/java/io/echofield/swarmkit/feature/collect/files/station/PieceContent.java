@@ -61,12 +61,11 @@ final class PieceContent implements Manifest.Content {
   /** Returns the piece with zeros in place of the segments that are gone or unreadable. */
   Manifest.Content keeping(Predicate<FileSegment> isIntact) {
     Set<Long> gone = new HashSet<>();
-    segmentByStart.forEach(
-        (start, segment) -> {
-          if (!isIntact.test(segment) || !isReadable(start, segment)) {
-            gone.add(start);
-          }
-        });
+    segmentByStart.forEach((start, segment) -> {
+      if (!isIntact.test(segment) || !isReadable(start, segment)) {
+        gone.add(start);
+      }
+    });
     return (offset, length) -> read(offset, length, gone);
   }
 

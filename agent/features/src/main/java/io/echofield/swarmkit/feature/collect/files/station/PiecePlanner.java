@@ -126,10 +126,9 @@ final class PiecePlanner {
     try {
       return folder
           .stat(version.getPath())
-          .filter(
-              now ->
-                  now.size() > version.getSize()
-                      || isSameTime(now.modifiedNanos(), version.getModified()))
+          .filter(now ->
+              now.size() > version.getSize()
+                  || isSameTime(now.modifiedNanos(), version.getModified()))
           .isPresent();
     } catch (IOException e) {
       return false;
@@ -216,11 +215,10 @@ final class PiecePlanner {
     if (known.isPresent()) {
       deferred = Optional.empty();
     }
-    return known.filter(
-        version ->
-            version.fingerprint() == file.stat().fingerprint()
-                || (file.record().is(TrackedFile.Mark.GROWN)
-                    && file.stat().size() > version.segment().getSize()));
+    return known.filter(version ->
+        version.fingerprint() == file.stat().fingerprint()
+            || (file.record().is(TrackedFile.Mark.GROWN)
+                && file.stat().size() > version.segment().getSize()));
   }
 
   /** Hashes a file. Returns nothing if it cannot be read, or if the receiver has it already. */

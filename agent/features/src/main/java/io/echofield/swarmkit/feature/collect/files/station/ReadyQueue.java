@@ -106,15 +106,14 @@ final class ReadyQueue {
     roomBytes = bytes;
     if (bytes >= smallestDeferredBytes) {
       smallestDeferredBytes = Long.MAX_VALUE;
-      deferred.retain(
-          item -> {
-            if (item.value() <= bytes) {
-              add(item.path());
-              return false;
-            }
-            smallestDeferredBytes = Math.min(smallestDeferredBytes, item.value());
-            return true;
-          });
+      deferred.retain(item -> {
+        if (item.value() <= bytes) {
+          add(item.path());
+          return false;
+        }
+        smallestDeferredBytes = Math.min(smallestDeferredBytes, item.value());
+        return true;
+      });
     }
   }
 

@@ -276,12 +276,11 @@ final class RealSourceDisks implements SourceDisks {
     MountTable table = mountTable();
     Set<String> own = new HashSet<>(List.of(attachedAt("").mount().device()));
     diskByPath.values().forEach(one -> own.add(one.mount().device()));
-    return FilesInUse.find(
-        file ->
-            table
-                .mountOf(file)
-                .filter(mount -> mount.isShare() && !own.contains(mount.device()))
-                .isPresent());
+    return FilesInUse.find(file ->
+        table
+            .mountOf(file)
+            .filter(mount -> mount.isShare() && !own.contains(mount.device()))
+            .isPresent());
   }
 
   private Use useOf(String path, FilesInUse files) throws IOException {

@@ -53,16 +53,15 @@ public final class RemovedFolder {
     long confirmed = new CheckpointFile(state).confirmed().getNumber();
     BiPredicate<FileIndex.Key, TrackedFile> counted = losses.counted();
     try (FileIndex index = new FileIndex(state)) {
-      index.forEach(
-          (key, file) -> {
-            if (0 < file.homePiece()
-                && file.homePiece() <= confirmed
-                && (!isRenamed || file.is(Mark.MISSING))
-                && !counted.test(key, file)) {
-              ranges.add(0, file.homePiece(), FileLosses.ofFile(file.seen().modifiedSeconds()));
-              ranges.compact(DeliveredRanges.IN_NOTE_MAX);
-            }
-          });
+      index.forEach((key, file) -> {
+        if (0 < file.homePiece()
+            && file.homePiece() <= confirmed
+            && (!isRenamed || file.is(Mark.MISSING))
+            && !counted.test(key, file)) {
+          ranges.add(0, file.homePiece(), FileLosses.ofFile(file.seen().modifiedSeconds()));
+          ranges.compact(DeliveredRanges.IN_NOTE_MAX);
+        }
+      });
     }
     ranges.compact(DeliveredRanges.IN_NOTE_MAX);
     return ranges.all();

@@ -98,16 +98,13 @@ final class RenameDetector {
   private static Stream<Clue> cluesOf(Sought sought) {
     TrackedFile file = sought.file();
     return Stream.of(ClueKind.values())
-        .filter(
-            kind ->
-                switch (kind) {
-                  case INODE, LOOK -> true;
-                  case TIME -> !file.is(Mark.COMPRESSED);
-                  case ROTATION ->
-                      !file.is(Mark.COMPRESSED)
-                          && file.is(Mark.GROWN)
-                          && file.delivered().renamed();
-                })
+        .filter(kind ->
+            switch (kind) {
+              case INODE, LOOK -> true;
+              case TIME -> !file.is(Mark.COMPRESSED);
+              case ROTATION ->
+                  !file.is(Mark.COMPRESSED) && file.is(Mark.GROWN) && file.delivered().renamed();
+            })
         .map(kind -> Clue.of(kind, sought.file().seen(), sought.key().low()));
   }
 
@@ -139,12 +136,11 @@ final class RenameDetector {
       return found;
     }
     return first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen))
-        .or(
-            () ->
-                first(
-                    ClueKind.ROTATION,
-                    seen,
-                    sought -> sought.file().seen().modifiedSeconds() <= seen.modifiedSeconds()));
+        .or(() ->
+            first(
+                ClueKind.ROTATION,
+                seen,
+                sought -> sought.file().seen().modifiedSeconds() <= seen.modifiedSeconds()));
   }
 
   /** Returns another record of the same file, if one of the two has appeared since a time. */

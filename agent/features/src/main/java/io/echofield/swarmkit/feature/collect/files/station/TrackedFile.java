@@ -219,11 +219,10 @@ record TrackedFile(
    */
   Optional<Bytes> packedHash() {
     return Optional.of(delivered.hash())
-        .filter(
-            hash ->
-                seen.size() > 0
-                    && !hash.equals(Delivered.NO_HASH)
-                    && !hash.equals(Delivered.EMPTY_HASH))
+        .filter(hash ->
+            seen.size() > 0
+                && !hash.equals(Delivered.NO_HASH)
+                && !hash.equals(Delivered.EMPTY_HASH))
         .filter(hash -> homePiece > 0 || delivered.size() == 0);
   }
 

@@ -181,13 +181,9 @@ final class BatchPublisher {
           outlet.publish(
               LongStream.range(next, end)
                   .limit(GROUP_MESSAGES_MAX)
-                  .mapToObj(
-                      number ->
-                          outgoing(
-                              offer,
-                              inTurn,
-                              number,
-                              messages.get((int) (number - offer.getFirst()))))
+                  .mapToObj(number ->
+                      outgoing(
+                          offer, inTurn, number, messages.get((int) (number - offer.getFirst()))))
                   .toList());
       setAside(progress.refused());
       next += progress.count();

@@ -51,10 +51,9 @@ public final class BrokerOutlet implements MessageOutlet {
     if (link.isPresent()) {
       return brokers
           .linkSettings(link.get())
-          .orElseThrow(
-              () ->
-                  new IOException(
-                      "it has no link " + link.get().text() + " to an external MQTT broker"));
+          .orElseThrow(() ->
+              new IOException(
+                  "it has no link " + link.get().text() + " to an external MQTT broker"));
     } else if (!embedded.isDone()) {
       throw new IOException(
           brokers.hasEmbedded()

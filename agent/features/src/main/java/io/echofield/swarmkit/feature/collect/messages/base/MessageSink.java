@@ -232,12 +232,10 @@ public final class MessageSink implements Sink {
     BatchPublisher publisher =
         new BatchPublisher(key, tree, outlet, registry, clock, store.isPresent());
     Optional<RowQueue> rows =
-        store.map(
-            present ->
-                queues.computeIfAbsent(
-                    key,
-                    absent ->
-                        new RowQueue(key, present, registry, clock, publisher.publishedEnd())));
+        store.map(present ->
+            queues.computeIfAbsent(
+                key,
+                absent -> new RowQueue(key, present, registry, clock, publisher.publishedEnd())));
     return new BatchReceiver(key, publisher, outlet.isConfigured(), rows, registry, clock);
   }
 

@@ -85,13 +85,12 @@ final class RowIndex {
 
   private static List<RowRange> subtract(List<RowRange> ranges, RowRange stored) {
     return ranges.stream()
-        .flatMap(
-            range ->
-                overlaps(range, stored)
-                    ? Stream.of(
-                        range.toBuilder().setEnd(stored.getFirst()).build(),
-                        range.toBuilder().setFirst(stored.getEnd()).build())
-                    : Stream.of(range))
+        .flatMap(range ->
+            overlaps(range, stored)
+                ? Stream.of(
+                    range.toBuilder().setEnd(stored.getFirst()).build(),
+                    range.toBuilder().setFirst(stored.getEnd()).build())
+                : Stream.of(range))
         .filter(range -> range.getFirst() < range.getEnd())
         .toList();
   }
@@ -218,9 +217,8 @@ final class RowIndex {
   Collection<FileLoss> losses() {
     return FileLosses.byCause(
         state.getLostList().stream()
-            .map(
-                range ->
-                    range.getLoss().toBuilder().setFiles(range.getEnd() - range.getFirst()).build())
+            .map(range ->
+                range.getLoss().toBuilder().setFiles(range.getEnd() - range.getFirst()).build())
             .toList());
   }
 }

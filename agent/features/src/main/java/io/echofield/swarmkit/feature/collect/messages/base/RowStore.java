@@ -125,10 +125,8 @@ public final class RowStore {
       List<CollectedMessage> messages =
           new MessageBatch(offer, content)
               .messages()
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "a batch of " + SourceKey.of(source).folder() + " is malformed"));
+              .orElseThrow(() ->
+                  new IOException("a batch of " + SourceKey.of(source).folder() + " is malformed"));
       long first = offer.getFirst();
       for (RowRange range :
           index.missing(RowIndex.range(offer.getStream(), first, first + messages.size()))) {

@@ -45,12 +45,11 @@ final class SpoolSegment {
     Matcher name = NAME.matcher(path);
     return name.matches()
         ? tree.stat(path)
-            .map(
-                stat ->
-                    new SpoolSegment(
-                        Long.parseLong(name.group(1)),
-                        HexFormat.fromHexDigitsToLong(name.group(2)),
-                        stat.size()))
+            .map(stat ->
+                new SpoolSegment(
+                    Long.parseLong(name.group(1)),
+                    HexFormat.fromHexDigitsToLong(name.group(2)),
+                    stat.size()))
         : Optional.empty();
   }
 

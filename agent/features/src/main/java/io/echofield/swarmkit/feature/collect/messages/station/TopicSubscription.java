@@ -143,10 +143,9 @@ final class TopicSubscription implements AutoCloseable {
     }
     return writeError
         .map(error -> SourceFaults.notRecorded(tree, error))
-        .or(
-            () ->
-                brokerFailure(now)
-                    .map(reason -> SourceFaults.of(SourceFault.Kind.NO_BROKER, 1, reason)));
+        .or(() ->
+            brokerFailure(now)
+                .map(reason -> SourceFaults.of(SourceFault.Kind.NO_BROKER, 1, reason)));
   }
 
   private void drain(DurableSubscriber from) throws IOException {

@@ -19,13 +19,12 @@ class StoredNamesTest {
 
   private void refuse(String regex) {
     Pattern refused = Pattern.compile(regex);
-    base.filterPaths(
-        (operation, path) -> {
-          if (refused.matcher(path).find()) {
-            throw new IOException("Invalid argument");
-          }
-          return path;
-        });
+    base.filterPaths((operation, path) -> {
+      if (refused.matcher(path).find()) {
+        throw new IOException("Invalid argument");
+      }
+      return path;
+    });
   }
 
   static Stream<String> unusualNames() {

@@ -114,10 +114,9 @@ final class TestInbox {
             .addAllSegments(Stream.of(parts).map(Part::segment).toList())
             .build();
     return Stream.of(parts)
-        .map(
-            part ->
-                bytes(part.content)
-                    .slice((int) part.segment.getOffset(), (int) PieceFormat.end(part.segment)))
+        .map(part ->
+            bytes(part.content)
+                .slice((int) part.segment.getOffset(), (int) PieceFormat.end(part.segment)))
         .reduce(PieceFormat.prefix(header), Bytes::concat);
   }
 

@@ -51,11 +51,10 @@ class VersionLimitTest {
   @Test
   void theFolderIsListedOnce() throws IOException {
     List<String> calls = new ArrayList<>();
-    base.filterPaths(
-        (operation, path) -> {
-          calls.add(operation + " " + path);
-          return path;
-        });
+    base.filterPaths((operation, path) -> {
+      calls.add(operation + " " + path);
+      return path;
+    });
 
     assertThat(rewrite(1)).isEqualTo(20);
     assertThat(calls).containsOnlyOnce("list station/camera");

@@ -70,13 +70,12 @@ final class CarryStation extends CarryMachine implements RunningSource {
             sim.base.session,
             new PacketRoute(Optional.empty(), false, false),
             true);
-    run(
-        () -> {
-          stream.setReceiver(Optional.of(self.roster.base()));
-          sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
-          long unused = sender.step();
-          afterStep.run();
-        });
+    run(() -> {
+      stream.setReceiver(Optional.of(self.roster.base()));
+      sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
+      long unused = sender.step();
+      afterStep.run();
+    });
   }
 
   void write(String path, Bytes content) {

@@ -46,13 +46,12 @@ final class CarryUplink extends SimulatedPieces {
   }
 
   private void transmit(CarryStation station, CarryMachine addressee, FileStep delivery) {
-    travelling.add(
-        () -> {
-          if (station.linkUp) {
-            addressee.run(delivery);
-            station.step();
-          }
-        });
+    travelling.add(() -> {
+      if (station.linkUp) {
+        addressee.run(delivery);
+        station.step();
+      }
+    });
   }
 
   @Override

@@ -184,11 +184,10 @@ final class CollectSimulation extends SimulatedPieces {
     sourceRemoved = true;
     station.stop(false);
     run(1);
-    base.run(
-        () -> {
-          receiver.retainStations(SourceKind.FILES, Map.of());
-          receiver.step();
-        });
+    base.run(() -> {
+      receiver.retainStations(SourceKind.FILES, Map.of());
+      receiver.step();
+    });
   }
 
   Settling settling(Optional<Settling> earlier) throws IOException {
@@ -210,18 +209,17 @@ final class CollectSimulation extends SimulatedPieces {
       assertThat(stepsAtOnce).as("steps without a pause").isLessThan(100);
       startMachines();
       sourceDueMillis = now + 10_000;
-      station.run(
-          () -> {
-            PacketRoute route = new PacketRoute(Optional.empty(), metered, false);
-            stream.setReceiver(Optional.of(baseKey));
-            sender.update(
-                linkUp
-                    ? Optional.of(new BaseContact(baseKey, base.session, route, !metered))
-                    : Optional.empty(),
-                Optional.empty());
-            sourceDueMillis = now + Math.min(60_000, sender.step());
-            afterStep.run();
-          });
+      station.run(() -> {
+        PacketRoute route = new PacketRoute(Optional.empty(), metered, false);
+        stream.setReceiver(Optional.of(baseKey));
+        sender.update(
+            linkUp
+                ? Optional.of(new BaseContact(baseKey, base.session, route, !metered))
+                : Optional.empty(),
+            Optional.empty());
+        sourceDueMillis = now + Math.min(60_000, sender.step());
+        afterStep.run();
+      });
       long next =
           Math.min(
               Math.min(end, sourceDueMillis), events.isEmpty() ? end : events.element().millis());
@@ -256,21 +254,20 @@ final class CollectSimulation extends SimulatedPieces {
     if (!station.running && !sourceRemoved) {
       station.running = true;
       servedById.clear();
-      station.run(
-          () -> {
-            stream =
-                new FolderStream(
-                    source,
-                    folder,
-                    disks,
-                    state,
-                    path -> true,
-                    stationClocks(),
-                    station.session + 1,
-                    largeBytes,
-                    random);
-            sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
-          });
+      station.run(() -> {
+        stream =
+            new FolderStream(
+                source,
+                folder,
+                disks,
+                state,
+                path -> true,
+                stationClocks(),
+                station.session + 1,
+                largeBytes,
+                random);
+        sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
+      });
     }
     if (!base.running) {
       base.running = true;

@@ -40,11 +40,10 @@ class DiskRoomTest {
     AtomicLong free = new AtomicLong(500);
     AtomicLong counts = new AtomicLong();
     DiskRoom room =
-        new DiskRoom(
-            () -> {
-              counts.incrementAndGet();
-              return Optional.of(new FileSystemStatus(10_000, free.get(), ""));
-            });
+        new DiskRoom(() -> {
+          counts.incrementAndGet();
+          return Optional.of(new FileSystemStatus(10_000, free.get(), ""));
+        });
     while (room.lacksInodes(0)) {
       free.incrementAndGet();
     }

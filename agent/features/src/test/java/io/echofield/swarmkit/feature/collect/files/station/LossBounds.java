@@ -24,16 +24,10 @@ final class LossBounds {
   }
 
   void print() {
-    sums.forEach(
-        (hardship, sum) ->
-            System.out.println(
-                Texts.format(
-                    "%s: %d <= %d lost files <= %d; the bounds are equal for %d of %d sources",
-                    hardship,
-                    sum.lower(),
-                    sum.counted(),
-                    sum.upper(),
-                    sum.exact(),
-                    sum.sources())));
+    sums.forEach((hardship, sum) ->
+        System.out.println(
+            Texts.format(
+                "%s: %d <= %d lost files <= %d; the bounds are equal for %d of %d sources",
+                hardship, sum.lower(), sum.counted(), sum.upper(), sum.exact(), sum.sources())));
   }
 }

@@ -96,9 +96,8 @@ final class SourceAudit {
   void requireTrueRow(long asOfMillis) {
     Optional<SourceRow> row =
         row()
-            .filter(
-                shown ->
-                    shown.text().endsWith("up to date") || shown.text().endsWith("nothing waits"));
+            .filter(shown ->
+                shown.text().endsWith("up to date") || shown.text().endsWith("nothing waits"));
     if (row.isPresent()) {
       assertThat(missing(folder.present(), asOfMillis))
           .as("waiting, although up to date: %s", row)
@@ -127,11 +126,10 @@ final class SourceAudit {
             .anyMatch(loss -> loss.cause().equals("deleted") && loss.estimated().isPresent());
     List<WrittenFile> possible =
         folder.gone().stream()
-            .filter(
-                file ->
-                    mayCountAsLost(file)
-                        || isIn(inDoubt, file, file.content)
-                        || (isUpperBound && file.misremembered))
+            .filter(file ->
+                mayCountAsLost(file)
+                    || isIn(inDoubt, file, file.content)
+                    || (isUpperBound && file.misremembered))
             .toList();
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
     if (hardship == Hardship.ORDINARY) {

@@ -226,9 +226,8 @@ class SourceCargoTest {
       new TreeMap<>(today).forEach(station::write);
       sim.drive(sim.vans.get(day % 2), station);
       sim.drive(sim.vans.get(1 - day % 2), sim.base);
-      underWay.forEach(
-          (path, content) ->
-              assertThat(audit.hasArrived(station, path, content)).as(path).isTrue());
+      underWay.forEach((path, content) ->
+          assertThat(audit.hasArrived(station, path, content)).as(path).isTrue());
       underWay = today;
     }
     assertThat(station.folder.files())

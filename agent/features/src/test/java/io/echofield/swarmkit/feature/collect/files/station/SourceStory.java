@@ -82,36 +82,33 @@ abstract class SourceStory {
   /** Returns the losses in the base's row, like {@link #losses}. */
   List<String> lossesOnBase() {
     return statusOnBase().losses().stream()
-        .map(
-            loss ->
-                Texts.format(
-                    "%s %d %d..%d",
-                    loss.cause(),
-                    loss.extent().files(),
-                    loss.extent().earliestSeconds(),
-                    loss.extent().latestSeconds()))
+        .map(loss ->
+            Texts.format(
+                "%s %d %d..%d",
+                loss.cause(),
+                loss.extent().files(),
+                loss.extent().earliestSeconds(),
+                loss.extent().latestSeconds()))
         .toList();
   }
 
   void assertAllAtHome() {
     sim.folder
         .files()
-        .forEach(
-            (path, content) ->
-                assertThat(content.equals(sim.collected.files().get(CollectSimulation.HOME + path)))
-                    .as(path)
-                    .isTrue());
+        .forEach((path, content) ->
+            assertThat(content.equals(sim.collected.files().get(CollectSimulation.HOME + path)))
+                .as(path)
+                .isTrue());
     assertThat(sim.summary().getWaitingFiles()).isZero();
   }
 
   /** Returns the losses like {@code DELETED 2 1..2}, with the dates of the files. */
   List<String> losses() {
     return sim.summary().getLossesList().stream()
-        .map(
-            loss ->
-                Texts.format(
-                    "%s %d %d..%d",
-                    loss.getCause(), loss.getFiles(), loss.getEarliest(), loss.getLatest()))
+        .map(loss ->
+            Texts.format(
+                "%s %d %d..%d",
+                loss.getCause(), loss.getFiles(), loss.getEarliest(), loss.getLatest()))
         .toList();
   }
 }

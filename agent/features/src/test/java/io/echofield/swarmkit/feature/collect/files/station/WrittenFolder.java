@@ -67,11 +67,10 @@ final class WrittenFolder {
         .filter(old -> old.path().equals(path))
         .reduce((earlier, later) -> later)
         .filter(old -> old.mapped && !old.content.equals(content))
-        .ifPresent(
-            old -> {
-              returnListener.accept(path, old.content);
-              old.content = content;
-            });
+        .ifPresent(old -> {
+          returnListener.accept(path, old.content);
+          old.content = content;
+        });
 
     List<WrittenFile> same = gone().stream().filter(old -> old.content.equals(content)).toList();
     same.forEach(old -> old.seen = Optional.empty());

@@ -127,39 +127,36 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     Optional<CollectNote> report = Optional.empty();
 
     void visitStation(int parcelsMax) {
-      station.run(
-          () -> {
-            if (receipt.isPresent()) {
-              sender.onCarriedReceipt(BASE, CollectNote.parseFrom(receipt.get().toArray()));
-            }
-            parcels.keySet().removeIf(sender::isObsolete);
-            report = Optional.of(asKnown(sender.carriedReport(BASE)));
-            long position = sender.unconfirmed(BASE).start();
-            for (int i = 0; i < parcelsMax; i++) {
-              for (Parcel present : parcels.keySet()) {
-                position =
-                    present.start() <= position ? Math.max(position, present.end()) : position;
-              }
-              Optional<Shipment.Packed> next =
-                  sender.pack(BASE, position, 1 << random.nextInt(12, 22));
-              if (next.isEmpty()) {
-                return;
-              }
-              Shipment.Packed packed = next.get();
-              int size = (int) packed.manifest().size();
-              parcels.put(
-                  new Parcel(
-                      STATION,
-                      BASE,
-                      "messages/sensors",
-                      packed.start(),
-                      packed.end(),
-                      size,
-                      packed.details(),
-                      0),
-                  packed.content().read(0, size));
-            }
-          });
+      station.run(() -> {
+        if (receipt.isPresent()) {
+          sender.onCarriedReceipt(BASE, CollectNote.parseFrom(receipt.get().toArray()));
+        }
+        parcels.keySet().removeIf(sender::isObsolete);
+        report = Optional.of(asKnown(sender.carriedReport(BASE)));
+        long position = sender.unconfirmed(BASE).start();
+        for (int i = 0; i < parcelsMax; i++) {
+          for (Parcel present : parcels.keySet()) {
+            position = present.start() <= position ? Math.max(position, present.end()) : position;
+          }
+          Optional<Shipment.Packed> next = sender.pack(BASE, position, 1 << random.nextInt(12, 22));
+          if (next.isEmpty()) {
+            return;
+          }
+          Shipment.Packed packed = next.get();
+          int size = (int) packed.manifest().size();
+          parcels.put(
+              new Parcel(
+                  STATION,
+                  BASE,
+                  "messages/sensors",
+                  packed.start(),
+                  packed.end(),
+                  size,
+                  packed.details(),
+                  0),
+              packed.content().read(0, size));
+        }
+      });
     }
 
     /** Treats the load as if it had been meant for a former base. */
@@ -170,33 +167,28 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     }
 
     void visitBase(int parcelsMax) {
-      base.run(
-          () -> {
-            Parcel status = new Parcel(STATION, BASE, "messages/sensors", 0, 0, 0, Bytes.EMPTY, 0);
-            report.ifPresent(note -> receiver.onCarriedReport(KEY, status, note));
-            report = Optional.empty();
-            for (Parcel parcel : parcels.keySet().stream().limit(parcelsMax).toList()) {
-              Cargo.Need need = receiver.need(KEY, parcel);
-              if (need == Cargo.Need.NOW) {
-                need =
-                    receiver.unload(
-                            KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel))))
-                        ? Cargo.Need.NEVER
-                        : receiver.need(KEY, parcel);
-              }
-              if (need == Cargo.Need.NEVER) {
-                parcels.remove(parcel);
-              } else if (need != Cargo.Need.KEEP) {
-                break;
-              }
-            }
-            receipt =
-                receiver.carriedReceipt(
-                    KnownSource.newBuilder()
-                        .setStation(KEY.station())
-                        .setSource(KEY.source())
-                        .build());
-          });
+      base.run(() -> {
+        Parcel status = new Parcel(STATION, BASE, "messages/sensors", 0, 0, 0, Bytes.EMPTY, 0);
+        report.ifPresent(note -> receiver.onCarriedReport(KEY, status, note));
+        report = Optional.empty();
+        for (Parcel parcel : parcels.keySet().stream().limit(parcelsMax).toList()) {
+          Cargo.Need need = receiver.need(KEY, parcel);
+          if (need == Cargo.Need.NOW) {
+            need =
+                receiver.unload(KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel))))
+                    ? Cargo.Need.NEVER
+                    : receiver.need(KEY, parcel);
+          }
+          if (need == Cargo.Need.NEVER) {
+            parcels.remove(parcel);
+          } else if (need != Cargo.Need.KEEP) {
+            break;
+          }
+        }
+        receipt =
+            receiver.carriedReceipt(
+                KnownSource.newBuilder().setStation(KEY.station()).setSource(KEY.source()).build());
+      });
     }
   }
 
@@ -230,17 +222,16 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   }
 
   void produce(int count, int size) {
-    station.run(
-        () -> {
-          MessageIntake intake = new MessageIntake(spool, List.of());
-          for (int i = 0; i < count; i++) {
-            int id = produced++;
-            intake.accept(
-                new BrokerMessage("sensors/" + id % 3, payload(id, size), id % 2 == 0, List.of()),
-                wallMillis(id));
-            owed.put(id, now);
-          }
-        });
+    station.run(() -> {
+      MessageIntake intake = new MessageIntake(spool, List.of());
+      for (int i = 0; i < count; i++) {
+        int id = produced++;
+        intake.accept(
+            new BrokerMessage("sensors/" + id % 3, payload(id, size), id % 2 == 0, List.of()),
+            wallMillis(id));
+        owed.put(id, now);
+      }
+    });
   }
 
   /** Lets time pass. Stopped hosts start again. */
@@ -278,27 +269,26 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     if (!station.running) {
       station.running = true;
       servedById.clear();
-      station.run(
-          () -> {
-            spool =
-                new MessageSpool(
-                    station.disk,
-                    source.spoolBytes(),
-                    source.expectMillis().isPresent(),
-                    () -> now,
-                    (stream, number) -> 0,
-                    random);
-            sender =
-                new MessageSource(
-                    source,
-                    spool,
-                    this,
-                    (to, note) ->
-                        transmit(
-                            base,
-                            () -> receiver.onReport(STATION, new NodeId("station"), asKnown(note))),
-                    random);
-          });
+      station.run(() -> {
+        spool =
+            new MessageSpool(
+                station.disk,
+                source.spoolBytes(),
+                source.expectMillis().isPresent(),
+                () -> now,
+                (stream, number) -> 0,
+                random);
+        sender =
+            new MessageSource(
+                source,
+                spool,
+                this,
+                (to, note) ->
+                    transmit(
+                        base,
+                        () -> receiver.onReport(STATION, new NodeId("station"), asKnown(note))),
+                random);
+      });
     }
     if (!base.running) {
       base.running = true;
@@ -361,14 +351,13 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     List<Integer> ids = new ArrayList<>();
     collected
         .syncedFiles()
-        .forEach(
-            (path, content) -> {
-              String text = new String(content.toArray(), StandardCharsets.UTF_8);
-              if (!text.isEmpty()) {
-                assertThat(text).startsWith("time,").endsWith("\n");
-              }
-              text.lines().skip(1).forEach(line -> ids.add(idOfRow(path, line.split(",", -1))));
-            });
+        .forEach((path, content) -> {
+          String text = new String(content.toArray(), StandardCharsets.UTF_8);
+          if (!text.isEmpty()) {
+            assertThat(text).startsWith("time,").endsWith("\n");
+          }
+          text.lines().skip(1).forEach(line -> ids.add(idOfRow(path, line.split(",", -1))));
+        });
     return ids.stream().sorted().toList();
   }
 

@@ -106,11 +106,10 @@ class TopicSubscriptionIT {
 
   private void stepUntil(BooleanSupplier condition) {
     await()
-        .until(
-            () -> {
-              Optional<?> unused = subscription.step();
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          Optional<?> unused = subscription.step();
+          return condition.getAsBoolean();
+        });
   }
 
   private void publish(String topic, int qos) throws InterruptedException {
