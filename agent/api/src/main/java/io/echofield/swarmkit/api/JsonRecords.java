@@ -86,20 +86,21 @@ public final class JsonRecords {
   }
 
   private static Object toJson(Object value) {
-    if (value instanceof Record record) {
-      return write(record);
-    } else if (value instanceof Enum<?> constant) {
-      return constant.name().toLowerCase(Locale.ROOT);
-    } else if (value instanceof List<?> list) {
-      List<Object> elements = new ArrayList<>(list.size());
-      list.forEach(element -> elements.add(toJson(element)));
-      return elements;
-    } else if (value instanceof Map<?, ?> map) {
-      Row fields = new Row();
-      map.forEach((name, field) -> fields.put(toJson(name).toString(), toJson(field)));
-      return fields;
-    }
-    return value;
+    return switch (value) {
+      case Record record -> write(record);
+      case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
+      case List<?> list -> {
+        List<Object> elements = new ArrayList<>(list.size());
+        list.forEach(element -> elements.add(toJson(element)));
+        yield elements;
+      }
+      case Map<?, ?> map -> {
+        Row fields = new Row();
+        map.forEach((name, field) -> fields.put(toJson(name).toString(), toJson(field)));
+        yield fields;
+      }
+      default -> value;
+    };
   }
 
   /**

@@ -155,17 +155,15 @@ public final class MessageCatalog {
   }
 
   private static String formatValue(Object value) {
-    if (value instanceof Reason cause) {
-      return of(cause);
-    } else if (value instanceof Reason.Span span) {
-      return Spans.approximate(span.millis());
-    } else if (value instanceof Reason.Time time) {
-      return ReturnTimeFormat.text(
-          Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());
-    }
-    return value instanceof List<?> list
-        ? joinNames(list.stream().map(String::valueOf).toList())
-        : value.toString();
+    return switch (value) {
+      case Reason cause -> of(cause);
+      case Reason.Span span -> Spans.approximate(span.millis());
+      case Reason.Time time ->
+          ReturnTimeFormat.text(
+              Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());
+      case List<?> list -> joinNames(list.stream().map(String::valueOf).toList());
+      default -> value.toString();
+    };
   }
 
   /** Joins names as {@code a, b and c}. A long list is cut off with {@code and 28 more}. */

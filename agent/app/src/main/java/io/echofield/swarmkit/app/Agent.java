@@ -236,7 +236,7 @@ public final class Agent implements NodeHost, AutoCloseable {
             ? AgentNode.start(settings, features, brokers, brokerSlot, jobs, this::requestStop)
             : AgentNode.offline(settings, features, this::requestStop);
     node = opened;
-    CompletableFuture<Void> unused =
+    var _ =
         opened
             .driver()
             .ended()
@@ -253,7 +253,7 @@ public final class Agent implements NodeHost, AutoCloseable {
    */
   private void requestStop() {
     stopRequested = true;
-    CompletableFuture<Optional<Throwable>> unused = ended.completeAsync(Optional::empty);
+    var _ = ended.completeAsync(Optional::empty);
   }
 
   @Override
@@ -272,7 +272,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     Settings then = StoredSettings.read(new NodeFolders(now.dataDir())).applyTo(next.settings());
     boolean endsBroker =
         !now.broker().equals(then.broker()) || !now.topicRoot().equals(then.topicRoot());
-    AgentNode unused = withoutCalls(() -> restart(from, endsBroker, () -> openWith(next)));
+    var _ = withoutCalls(() -> restart(from, endsBroker, () -> openWith(next)));
   }
 
   private AgentNode openWith(SettingsResult.Loaded next) throws AgentException {

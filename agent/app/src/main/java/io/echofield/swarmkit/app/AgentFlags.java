@@ -103,6 +103,6 @@ public record AgentFlags(Map<Flag, List<String>> given) {
   /** Returns the last value given for an option. */
   public Optional<String> last(Flag flag) {
     List<String> values = all(flag);
-    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(values.size() - 1));
+    return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
   }
 }

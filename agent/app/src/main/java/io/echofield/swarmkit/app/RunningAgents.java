@@ -256,7 +256,7 @@ public final class RunningAgents {
   private static List<Path> listRecordFiles(Path folder) {
     List<Path> files = new ArrayList<>();
     if (!Files.isDirectory(folder)) {
-      return files;
+      return List.copyOf(files);
     }
     try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, AgentRecord.FILE_GLOB)) {
       if (PrivateText.othersMayWrite(folder)) {
@@ -273,7 +273,7 @@ public final class RunningAgents {
       // An unreadable folder has no usable records. Registering there reports the error.
       return List.of();
     }
-    return files;
+    return List.copyOf(files);
   }
 
   private static void removeIfDangling(Path file) {

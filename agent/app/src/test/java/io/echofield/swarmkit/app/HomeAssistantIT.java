@@ -77,12 +77,14 @@ class HomeAssistantIT {
 
   private Agent start(String name, Mosquitto broker, boolean discovery) throws Exception {
     Path file = folder.resolve(name + ".yaml");
-    String config =
+
+    Files.writeString(
+        file,
         """
-        links: [{name: mast, mqtt: "mqtt://127.0.0.1:%d"}]
+        links: [{name: mast, mqtt: "mqtt://127.0.0.1:%s"}]
         homeassistant: {discovery: %s}
-        """;
-    Files.writeString(file, config.formatted(broker.port(), discovery));
+        """
+            .formatted(broker.port(), discovery));
     AgentFlags flags =
         AgentFlags.none()
             .with(Flag.CONFIG, file.toString())

@@ -94,14 +94,17 @@ class OrdersIT {
         "sleep 0.5",
         "echo ended >>" + log);
     script("next", "echo next >>" + log);
-    String rule =
-        """
-        health: {checks: {plugin: {pump: %s}}}
-        remediation:
-          mode: auto
-          rules: [{when: pump down for 1 cycles, do: {command: %s, disruptive: false}}]
-        """;
-    try (Agent van = start("van", rule.formatted(well, mend))) {
+
+    try (Agent van =
+        start(
+            "van",
+            """
+            health: {checks: {plugin: {pump: %s}}}
+            remediation:
+              mode: auto
+              rules: [{when: pump down for 1 cycles, do: {command: %s, disruptive: false}}]
+            """
+                .formatted(well, mend))) {
       add(van, "long");
       String next = add(van, "next");
       String anywhere = ok(van, "task.add", Map.of("action", "next", "any", true)).text("id");
@@ -153,10 +156,13 @@ class OrdersIT {
   @Test
   void theTaskOfARemovedRuleDoesNotBecomeAnOrder() throws Exception {
     Path mend = script("mend", "touch " + folder.resolve("ran"));
-    String rule =
-        "remediation: {mode: approve, rules: [{when: disk_free_pct < 101 for 1 cycles, do: {command: %s}}]}";
+
     String id;
-    try (Agent van = start("van", rule.formatted(mend))) {
+    try (Agent van =
+        start(
+            "van",
+            "remediation: {mode: approve, rules: [{when: disk_free_pct < 101 for 1 cycles, do: {command: %s}}]}"
+                .formatted(mend))) {
       until(() -> !ok(van, "task.list", Map.of()).rows("tasks").isEmpty());
       id = ok(van, "task.list", Map.of()).rows("tasks").get(0).get("id").toString();
     }

@@ -178,7 +178,7 @@ class SharedSettingsIT {
             .map(StoredEntry::entry)
             .toList();
     removed.close();
-    long unused = base.take(late, List.of());
+    var _ = base.take(late, List.of());
     assertThat(ok(base, "config.shared", Map.of()).rows("settings").get(0))
         .containsEntry("by_removed", true)
         .containsEntry("number", 1L);
@@ -551,7 +551,7 @@ class SharedSettingsIT {
     makeSwarm(List.of("base", "van-1", "van-2", "van-3"));
     Agent base = start("base", "");
     // As if van-2 had joined afterwards.
-    String unused =
+    var _ =
         write(
             base,
             SettingsTasks.HEAD,
@@ -596,7 +596,7 @@ class SharedSettingsIT {
   }
 
   private static void announce(Agent agent, int number, String parts) {
-    String unused = write(agent, SettingsTasks.HEAD, Map.of("number", "" + number, "text", parts));
+    var _ = write(agent, SettingsTasks.HEAD, Map.of("number", "" + number, "text", parts));
   }
 
   private static String write(Agent agent, ActionName action, Map<String, String> parameters) {

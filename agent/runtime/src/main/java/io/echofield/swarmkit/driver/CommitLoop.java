@@ -403,7 +403,7 @@ final class CommitLoop {
         event ->
             inbox.put(loop -> {
               // Ignore the results of health checks that were started before a reload.
-              if (runner == jobs || job instanceof Job.RunAction) {
+              if (runner.equals(jobs) || job instanceof Job.RunAction) {
                 runningJobs.onEnded(job, event);
               }
             }));

@@ -102,14 +102,14 @@ final class LinkEventAdapter implements LinkEvents {
   public void vanished(NodeId peer, long session) {
     // Anyone can publish a will, so this event is subject to the frame limit. Dropping it is
     // harmless because it is only a hint.
-    boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);
+    var _ = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);
   }
 
   @Override
   public void published(NodeId node, boolean retained, Bytes health) {
     Optional<HealthDocument> document = HealthJson.document(node, health);
     if (document.isPresent() || health.isEmpty()) {
-      boolean unused =
+      var _ =
           offer(
               now -> new Event.HealthDocumentReceived(now, link.name(), node, document, retained),
               health.size());

@@ -214,7 +214,7 @@ public final class NodeDriver {
   private void remove(LinkName link, CompletableFuture<Void> gone) {
     Optional<Link> removed = links.remove(link);
     // Stop the link on another thread, because sending the shutdown notice may block.
-    CompletableFuture<Void> unused =
+    var _ =
         CompletableFuture.runAsync(() -> removed.ifPresent(one -> NodeLinks.stop(one, false)))
             .thenRun(() ->
                 inbox.putAfterFrames(l -> {

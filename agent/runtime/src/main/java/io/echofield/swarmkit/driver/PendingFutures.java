@@ -30,7 +30,7 @@ final class PendingFutures {
     CompletableFuture<T> future = new CompletableFuture<>();
     long number = idSequence.incrementAndGet();
     pendingById.put(number, future);
-    CompletableFuture<T> unused = future.whenComplete((value, error) -> pendingById.remove(number));
+    var _ = future.whenComplete((value, error) -> pendingById.remove(number));
     if (termination.isDone()) {
       failAll(termination.join());
     }

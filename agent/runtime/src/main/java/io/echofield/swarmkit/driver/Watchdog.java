@@ -56,7 +56,7 @@ final class Watchdog {
   /** Starts the watchdog thread, which runs until the node stops. */
   void start(CompletableFuture<?> ended) {
     CountDownLatch stopped = new CountDownLatch(1);
-    var unused = ended.whenComplete((cause, failure) -> stopped.countDown());
+    var _ = ended.whenComplete((cause, failure) -> stopped.countDown());
     Daemons.start("watchdog", () -> StallTimer.watch(stopped, this::check));
   }
 

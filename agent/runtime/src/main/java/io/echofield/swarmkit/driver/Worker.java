@@ -171,7 +171,7 @@ public final class Worker implements Executor, AutoCloseable {
 
   private synchronized boolean mustCleanUp() {
     // A pending interrupt would close the files that the clean-up writes.
-    boolean unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     return thread.equals(Optional.of(Thread.currentThread()));
   }
 
@@ -179,7 +179,7 @@ public final class Worker implements Executor, AutoCloseable {
   private synchronized Optional<Work> awaitWork() {
     long idleEndMillis = LinkThread.monoMillis() + LINGER_MILLIS;
     while (!closed) {
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
       long now = LinkThread.monoMillis();
       stepRanLast = now >= dueMillis && (tasks.isEmpty() || !stepRanLast);
       if (stepRanLast) {

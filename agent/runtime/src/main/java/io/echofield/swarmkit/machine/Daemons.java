@@ -49,7 +49,7 @@ public final class Daemons {
   /** Waits for a latch. An interrupt ends the wait, and the interrupt flag stays set. */
   public static void await(CountDownLatch signal, long timeoutMillis) {
     try {
-      boolean unused = signal.await(timeoutMillis, TimeUnit.MILLISECONDS);
+      var _ = signal.await(timeoutMillis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

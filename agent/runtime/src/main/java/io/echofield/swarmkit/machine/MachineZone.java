@@ -11,9 +11,8 @@ import java.util.TimeZone;
 
 /**
  * Gives Java the time zone that other programs of this machine have: that of {@code TZ}, or else of
- * {@code /etc/localtime}. Java 17 prefers {@code /etc/timezone}, which {@code timedatectl} may
- * leave as it was, and reads it only once. Its own rules may also be older than the machine's.
- * Thread-safe.
+ * {@code /etc/localtime}. Java reads it only once, and its own rules may also be older than the
+ * machine's. Thread-safe.
  */
 public final class MachineZone {
   private static final String PROPERTY = "user.timezone";

@@ -14,7 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A context of HPKE (RFC 9180) in its base mode, with DHKEM(X25519, HKDF-SHA256), HKDF-SHA256 and
- * ChaCha20-Poly1305. Java 17 has all these parts, but not their combination.
+ * ChaCha20-Poly1305. Java 25 has all these parts, but not their combination.
  *
  * <p>The caller numbers the messages, so that it can handle them in any order. It must never reveal
  * two different messages with one number. Thread-safe.

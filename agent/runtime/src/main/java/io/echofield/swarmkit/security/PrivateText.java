@@ -51,7 +51,7 @@ public final class PrivateText {
 
   /** Replaces a file atomically, and returns when it is durable. */
   public static void write(Path file, String text) throws IOException {
-    write(file, unused -> text);
+    write(file, _ -> text);
   }
 
   /** Replaces a file without syncing its folder, so a power cut may bring the old text back. */

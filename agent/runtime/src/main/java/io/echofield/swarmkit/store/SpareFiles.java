@@ -7,7 +7,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -182,7 +181,7 @@ public final class SpareFiles {
   private void locked(SpareUse use) throws IOException {
     synchronized (SpareFiles.class) {
       try (FileChannel lock = open(folder.resolve("lock"))) {
-        FileLock unused = lock.lock(); // The lock is held until the channel closes.
+        var _ = lock.lock(); // The lock is held until the channel closes.
         wipeUsed();
         try {
           use.apply(this);

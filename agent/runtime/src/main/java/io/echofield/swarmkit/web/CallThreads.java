@@ -178,7 +178,7 @@ public final class CallThreads implements Executor {
   private synchronized Optional<Runnable> next(CallThread thread) {
     thread.waitingForClient = false;
     // Clear an interrupt that was meant for the previous request.
-    boolean unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
     idleThreads++;
     try {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.web;
 
-import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -112,7 +111,7 @@ public final class HttpPort {
 
   /** Registers a handler for a path and everything below it. */
   public void serve(String path, HttpHandler handler) {
-    HttpContext unused = server.createContext(path, handler);
+    var _ = server.createContext(path, handler);
   }
 
   /** Sends a complete response. Omits the body for HEAD requests, to avoid a JDK warning. */

@@ -135,7 +135,7 @@ final class Relay {
 
   private void selectOnce(long millisMax) {
     try {
-      int unused = selector.select(millisMax);
+      var _ = selector.select(millisMax);
     } catch (IOException e) {
       LockSupport.parkNanos(BACKOFF_NANOS); // Back off to avoid a busy loop.
       return;
@@ -198,7 +198,7 @@ final class Relay {
           end.connected = end.channel.finishConnect();
         }
         if (end.unsent.hasRemaining()) {
-          int unused = end.channel.write(end.unsent);
+          var _ = end.channel.write(end.unsent);
         }
         if (end.key.isReadable() && end.mayRead(other(end))) {
           read(end, other(end));
@@ -221,7 +221,7 @@ final class Relay {
         return;
       }
       buffer.flip();
-      int unused = to.channel.write(buffer);
+      var _ = to.channel.write(buffer);
       if (buffer.hasRemaining()) {
         to.unsent = ByteBuffer.allocate(buffer.remaining()).put(buffer).flip();
       }

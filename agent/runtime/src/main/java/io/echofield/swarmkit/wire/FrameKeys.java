@@ -28,7 +28,7 @@ public record FrameKeys(
    * current key yet.
    */
   Bytes newest() {
-    return accepted.isEmpty() ? current : accepted.get(accepted.size() - 1);
+    return accepted.isEmpty() ? current : accepted.getLast();
   }
 
   /** Returns the same keys, with encryption. */

@@ -78,43 +78,43 @@ public final class TransferWire {
   }
 
   private static void write(Content content, Transfer.Builder proto) {
-    if (content instanceof Request request) {
-      proto.setRequest(
-          Transfer.Request.newBuilder()
-              .setFile(Limits.proto(request.file()))
-              .setRound(request.round())
-              .setOffset(request.offset())
-              .setLength(request.length())
-              .setPartBytes(request.partBytes())
-              .setMissing(request.missing())
-              .setPaid(request.paid())
-              .setCompression(
-                  switch (request.compression()) {
-                    case UNSUPPORTED -> Transfer.Compression.COMPRESSION_UNSUPPORTED;
-                    case IF_CHEAP -> Transfer.Compression.IF_CHEAP;
-                    case ALWAYS -> Transfer.Compression.ALWAYS;
-                  }));
-    } else if (content instanceof Part part) {
-      Transfer.Part.Builder body =
-          Transfer.Part.newBuilder()
-              .setRound(part.round())
-              .setOffset(part.offset())
-              .setBytes(UnsafeByteOperations.unsafeWrap(part.bytes().lend()));
-      if (part.form() == Form.DEFLATED) {
-        proto.setDeflatedPart(body);
-      } else {
-        proto.setPart(body);
+    switch (content) {
+      case Request request ->
+          proto.setRequest(
+              Transfer.Request.newBuilder()
+                  .setFile(Limits.proto(request.file()))
+                  .setRound(request.round())
+                  .setOffset(request.offset())
+                  .setLength(request.length())
+                  .setPartBytes(request.partBytes())
+                  .setMissing(request.missing())
+                  .setPaid(request.paid())
+                  .setCompression(
+                      switch (request.compression()) {
+                        case UNSUPPORTED -> Transfer.Compression.COMPRESSION_UNSUPPORTED;
+                        case IF_CHEAP -> Transfer.Compression.IF_CHEAP;
+                        case ALWAYS -> Transfer.Compression.ALWAYS;
+                      }));
+      case Part part -> {
+        Transfer.Part.Builder body =
+            Transfer.Part.newBuilder()
+                .setRound(part.round())
+                .setOffset(part.offset())
+                .setBytes(UnsafeByteOperations.unsafeWrap(part.bytes().lend()));
+        if (part.form() == Form.DEFLATED) {
+          proto.setDeflatedPart(body);
+        } else {
+          proto.setPart(body);
+        }
       }
-    } else if (content instanceof Offer offer) {
-      proto.setOffer(
-          Transfer.Offer.newBuilder()
-              .setSize(offer.size())
-              .setFile(Limits.proto(offer.file()))
-              .setSignature(Limits.proto(offer.signature())));
-    } else if (content instanceof Receipt receipt) {
-      proto.setReceipt(Utf8.clip(receipt.error(), Body.REASON_BYTES_MAX));
-    } else {
-      proto.setRefusal(Transfer.Refusal.valueOf(((Refusal) content).name()));
+      case Offer offer ->
+          proto.setOffer(
+              Transfer.Offer.newBuilder()
+                  .setSize(offer.size())
+                  .setFile(Limits.proto(offer.file()))
+                  .setSignature(Limits.proto(offer.signature())));
+      case Receipt receipt -> proto.setReceipt(Utf8.clip(receipt.error(), Body.REASON_BYTES_MAX));
+      case Refusal refusal -> proto.setRefusal(Transfer.Refusal.valueOf(refusal.name()));
     }
   }
 

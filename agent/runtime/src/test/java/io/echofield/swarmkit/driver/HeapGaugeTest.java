@@ -115,7 +115,7 @@ class HeapGaugeTest {
   /** Fills the young generation, of which so many bytes survive its collection. */
   private long work(long keptBytes) {
     garbage += 13 * MB;
-    long unused = look();
+    var _ = look();
     garbage = Math.max(0, garbage - 13 * MB);
     live += keptBytes;
     nowMillis += 10;

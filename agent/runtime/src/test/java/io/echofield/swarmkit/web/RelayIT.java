@@ -66,8 +66,7 @@ class RelayIT {
       sluggish.add(call());
       Socket accepted = server.accept();
       sluggish.add(accepted);
-      CompletableFuture<Void> unused =
-          CompletableFuture.runAsync(() -> write(accepted, bytes), OWN_THREAD);
+      var _ = CompletableFuture.runAsync(() -> write(accepted, bytes), OWN_THREAD);
     }
     try (Socket caller = call();
         Socket called = server.accept()) {

@@ -341,7 +341,6 @@ final class GoldenVectors {
     return beacon(stamp, false, leases, Optional.of(report()), "rover-07", ROVER.publicKey());
   }
 
-  /** With the digests of the ledger, salted by the counter; the later one is a goodbye. */
   /** Returns a message about all logs. */
   static Message.Heads allHeads(List<Message.Heads.Item> items, Message.Stamp stamp) {
     return new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, false);

@@ -72,7 +72,6 @@ final class WriteCodecTest {
         });
   }
 
-  /** Writes of every kind, drawn from a seed. */
   /** Random batches with changes of every kind. */
   static final class Source {
     private final RandomLedger ledger;

@@ -318,7 +318,7 @@ class NodeDriverTest {
     store.readFailures.set(2);
     assertRefused(this::tasks, StoreException.Reason.IO);
     assertRefused(this::tasks, StoreException.Reason.IO);
-    HealthReport last = told.get(told.size() - 1).orElseThrow();
+    HealthReport last = told.getLast().orElseThrow();
     assertThat(last.state()).isEqualTo(HealthState.CRITICAL);
     assertThat(last.readings()).contains(new Reading("store_failed", 1_000, HealthState.CRITICAL));
   }
@@ -676,7 +676,7 @@ class NodeDriverTest {
       if (condition.holds()) {
         return;
       }
-      long unused = ask(SwarmNode::pendingEntries);
+      var _ = ask(SwarmNode::pendingEntries);
     }
     throw new AssertionError("it never came to hold");
   }
@@ -836,7 +836,7 @@ class NodeDriverTest {
 
     @Override
     public void start(LinkHello hello, LinkEvents events) {
-      CompletableFuture<Void> unused = CompletableFuture.runAsync(events::up);
+      var _ = CompletableFuture.runAsync(events::up);
     }
 
     @Override

@@ -50,7 +50,7 @@ class MisbehavingMemberTest {
   private static final long ANSWERS_BYTES_MAX = 500_000;
 
   /** One misdeed, with what must hold beside {@link #allIsWell}. */
-  private record Misconduct(String name, Consumer<GuardedSwarm> misdeed) {
+  record Misconduct(String name, Consumer<GuardedSwarm> misdeed) {
     @Override
     public String toString() {
       return name;

@@ -115,7 +115,7 @@ public final class CoreLikeWrites {
   /** Removes a random open task and returns it. */
   private EntryId takeOpen() {
     int chosen = random.nextInt(openTasks.size());
-    EntryId last = openTasks.remove(openTasks.size() - 1);
+    EntryId last = openTasks.removeLast();
     return chosen == openTasks.size() ? last : openTasks.set(chosen, last);
   }
 

@@ -154,7 +154,7 @@ public final class RandomWrites {
         chosen.add(id);
       }
     }
-    return chosen;
+    return List.copyOf(chosen);
   }
 
   private void addOtherWrite(List<Write> writes) {

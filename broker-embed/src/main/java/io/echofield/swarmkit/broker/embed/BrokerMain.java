@@ -16,7 +16,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.slf4j.LoggerFactory;
@@ -102,7 +101,7 @@ final class BrokerMain {
     ScheduledExecutorService evictions = Daemons.timer("evictions");
     // Evict once more when every client of a previously killed broker has reconnected or its
     // session has expired.
-    ScheduledFuture<?> unused =
+    var _ =
         evictions.schedule(
             broker::evict, BrokerLimits.SESSION_EXPIRY_SECONDS_MAX + 60L, TimeUnit.SECONDS);
     try {

@@ -150,7 +150,7 @@ final class ChildProcess {
   }
 
   void disconnectDevices() {
-    long unused = ask(DEVICES_TIMEOUT_MILLIS, (byte) ChildProtocol.DISCONNECT_DEVICES);
+    var _ = ask(DEVICES_TIMEOUT_MILLIS, (byte) ChildProtocol.DISCONNECT_DEVICES);
   }
 
   /** Returns the answer to a command; 0 if the child is starting, has ended or takes too long. */

@@ -40,7 +40,7 @@ final class Devices {
   void onLogin(Account tool, String clientId, Channel channel, PublishBackpressure flow) {
     Connection connection = new Connection(tool, clientId, flow);
     connections.add(connection);
-    var unused = channel.closeFuture().addListener(closed -> connections.remove(connection));
+    var _ = channel.closeFuture().addListener(closed -> connections.remove(connection));
   }
 
   /** Notes that a client's message is on its way to the agent. */
@@ -72,7 +72,7 @@ final class Devices {
           if (device.flow().isIdleSince(now - QUIET_MILLIS) || now - start >= BURST_MILLIS_MAX) {
             connections.remove(device);
             // A will would tell the checks that the device has failed.
-            var unused =
+            var _ =
                 clients.disconnectClient(
                     device.clientId(), true, DisconnectReasonCode.SERVER_SHUTTING_DOWN, null);
           }

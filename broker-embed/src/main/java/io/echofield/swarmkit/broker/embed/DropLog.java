@@ -36,7 +36,7 @@ final class DropLog {
       window = current;
       topicsByAccount.clear();
     }
-    Set<String> reported = topicsByAccount.computeIfAbsent(account, unused -> new HashSet<>());
+    Set<String> reported = topicsByAccount.computeIfAbsent(account, _ -> new HashSet<>());
     String printable = DisconnectLog.sanitise(topic);
     if (reported.size() < TOPICS_MAX && reported.add(printable)) {
       output.accept(new DroppedTopic(account.name(), cause, printable));

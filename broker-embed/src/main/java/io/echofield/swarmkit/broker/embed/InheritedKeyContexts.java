@@ -85,7 +85,7 @@ final class InheritedKeyContexts extends SslContextFactory {
           && channel.remoteAddress() instanceof InetSocketAddress remote
           && channel.localAddress() instanceof InetSocketAddress local) {
         AtomicBoolean failed = new AtomicBoolean();
-        Object unused = handler.handshakeFuture().addListener(end -> failed.set(!end.isSuccess()));
+        var _ = handler.handshakeFuture().addListener(end -> failed.set(!end.isSuccess()));
         return new ServerKeys.Handshake(
             remote.getAddress().getHostAddress(), local.getAddress().getHostAddress(), failed::get);
       }

@@ -54,7 +54,7 @@ final class LargeRetainedMessages {
     bytesByTopic.remove(topic);
     if (bytes > uncountedBytesMax
         && bytesByTopic.values().stream().mapToLong(size -> size).sum() + bytes > BYTES_MAX) {
-      var unused = store.remove(topic);
+      var _ = store.remove(topic);
       return false;
     }
     count(topic, bytes);

@@ -35,7 +35,7 @@ final class StalledLogins {
   static ScheduledExecutorService watch(Collection<Channel> connections) {
     StalledLogins logins = new StalledLogins(connections);
     ScheduledExecutorService timer = Daemons.timer("stalled-logins");
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             () -> logins.closeExcess(LinkThread.monoMillis()),
             CHECK_INTERVAL_MILLIS,
@@ -66,14 +66,15 @@ final class StalledLogins {
             connections.size() - BrokerLimits.CONNECTIONS_MAX + 1);
     hosts.keySet().stream()
         .sorted(
-            Comparator.comparing((Channel connection) -> -countByHost.get(hosts.get(connection)))
+            Comparator.comparingLong(
+                    (Channel connection) -> -countByHost.get(hosts.get(connection)))
                 .thenComparing(firstSeenMillis::get))
         .limit(Math.max(0, excess))
         .filter(connection ->
             monoMillis - firstSeenMillis.get(connection)
                 >= BrokerLimits.OVERLOAD_LOGIN_TIMEOUT_MILLIS)
         .forEach(connection -> {
-          var unused = connection.close();
+          var _ = connection.close();
         });
   }
 

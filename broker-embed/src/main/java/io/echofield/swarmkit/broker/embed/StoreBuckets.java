@@ -47,7 +47,7 @@ final class StoreBuckets {
       var sessions = parts.getInstance(ClientSessionLocalPersistence.class);
       for (int bucket = 0; bucket < BrokerTuning.STORE_BUCKETS; bucket++) {
         for (String client : sessions.getAllClients(bucket)) {
-          Object unused = sessions.getSession(client, /* expiry */ false, /* will */ false);
+          var _ = sessions.getSession(client, /* expiry */ false, /* will */ false);
         }
       }
     } catch (InvocationTargetException | RuntimeException e) {

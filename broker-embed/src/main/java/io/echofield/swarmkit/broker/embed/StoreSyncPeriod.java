@@ -7,7 +7,6 @@ import com.hivemq.persistence.retained.RetainedMessageLocalPersistence;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,7 @@ final class StoreSyncPeriod {
 
   /** Runs an action once the node collects topics, which may begin while the broker starts. */
   void whenCollecting(Runnable action) {
-    Future<?> unused = collecting.thenRun(action);
+    var _ = collecting.thenRun(action);
   }
 
   static void lengthen(Injector parts) {

@@ -63,7 +63,7 @@ final class ToolMessagePacer {
     if (message.getRetain() && message.getQos() == Qos.AT_MOST_ONCE) {
       // No acknowledgement shows how far the store is, but it answers a read after earlier writes.
       Async<?> held = output.async(TIMEOUT);
-      var unused =
+      var _ =
           retained
               .getRetainedMessage(message.getTopic())
               .whenComplete((earlier, error) -> resumeWhen(mayPass, held));

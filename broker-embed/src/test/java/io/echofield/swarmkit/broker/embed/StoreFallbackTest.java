@@ -26,7 +26,7 @@ class StoreFallbackTest {
   }
 
   private void launch(BooleanSupplier fails) throws BrokerException {
-    BrokerEndpoints unused =
+    var _ =
         StoreFallback.launch(
             folder,
             () -> {

@@ -175,7 +175,7 @@ public final class Fuzzer {
         all.get(WATCHDOG_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
-        trial.requireProgress(THREADS.getThreadCpuTime(thread.getId()));
+        trial.requireProgress(THREADS.getThreadCpuTime(thread.threadId()));
       } catch (ExecutionException e) {
         throw new AssertionError(e.getCause().getMessage(), e.getCause());
       } catch (InterruptedException e) {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.api.node;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
@@ -103,8 +102,7 @@ final class AckCalls {
     List<String> resolved = any ? problems.withProblems(this::resolvedSubjects) : List.of();
     for (String about : resolved.stream().filter(resolvedAtLastCheck::contains).toList()) {
       Author self = client.query(SwarmNode::self);
-      ApiAnswer unused =
-          client.command(AlertTasks.acknowledgement(self, about, HealthState.OK, 0, ""), "ack");
+      var _ = client.command(AlertTasks.acknowledgement(self, about, HealthState.OK, 0, ""), "ack");
     }
     resolvedAtLastCheck = resolved;
   }

@@ -87,7 +87,7 @@ public final class FleetHistory {
   /** Takes a snapshot, and returns the state to persist if anything changed since the last call. */
   public Optional<SavedState> recordStateChanges(
       SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
-    List<PeerView> unused = update(node, statuses, nowMillis);
+    var _ = update(node, statuses, nowMillis);
     if (!changed) {
       return Optional.empty();
     }

@@ -82,7 +82,7 @@ public final class NodeSnapshot {
       List<LinkStatus> links,
       FleetHistory history,
       long nowMillis) {
-    boolean unused = history.alertIndex().catchUp(node);
+    var _ = history.alertIndex().catchUp(node);
     List<PeerView> peers = history.update(node, links, nowMillis);
     return new NodeSnapshot(node, info, links, history, peers, new NodeNames(node), nowMillis);
   }

@@ -238,6 +238,6 @@ final class OwnProblems {
                     .with("count", same.size())
                     .with("name", name.isEmpty() ? "nothing" : name)
                     .with("keys", same))));
-    return shared;
+    return List.copyOf(shared);
   }
 }

@@ -44,7 +44,7 @@ public record PartChain(
       }
       String piece =
           text.substring(i * chunkLength, Math.min(text.length(), (i + 1) * chunkLength));
-      parts.get(parts.size() - 1).put(chunkParameters.get(i % chunkParameters.size()), piece);
+      parts.getLast().put(chunkParameters.get(i % chunkParameters.size()), piece);
     }
     return parts;
   }

@@ -107,7 +107,7 @@ public final class Records {
     if (present.filter(one -> one.value().equals(value)).isEmpty()) {
       Function<Map<String, String>, TaskKey> task =
           facts -> client.write(type.command(facts)).key();
-      TaskKey unused =
+      var _ =
           task.apply(
               RecordEnvelope.head(
                   type.name(), subject, RecordVersion.nextNumber(present), value, task));

@@ -237,7 +237,7 @@ public final class RuleReasons {
   }
 
   private Reason withLastRepairAge(Reason reason, List<ActionRun> actionRuns) {
-    long ago = state.runMillis() - actionRuns.get(actionRuns.size() - 1).startRunMillis();
+    long ago = state.runMillis() - actionRuns.getLast().startRunMillis();
     return withLastRepairAge(reason, state.wallMillis() - ago, nowMillis);
   }
 

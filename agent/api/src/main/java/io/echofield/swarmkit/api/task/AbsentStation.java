@@ -25,7 +25,7 @@ public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis, boo
     Optional<PeerView> absent =
         node.board().view(machine, now).filter(view -> !view.state().isReachable());
     if (absent.isPresent()) {
-      boolean unused = alertIndex.catchUp(node); // An index that is behind costs only a warning.
+      var _ = alertIndex.catchUp(node); // An index that is behind costs only a warning.
     }
     return absent
         .filter(view -> view.isCarried() || alertIndex.isIntermittent(machine))

@@ -78,7 +78,7 @@ final class NamedTasks {
     return group(ref)
         .map(group -> group.cancel(reason))
         .orElseGet(() -> {
-          TaskChanged unused = run(ref, task -> new Command.CancelTask(task, reason));
+          var _ = run(ref, task -> new Command.CancelTask(task, reason));
           return query(ref, TaskDocuments::cancelResult);
         });
   }

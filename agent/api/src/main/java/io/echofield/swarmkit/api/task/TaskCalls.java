@@ -245,7 +245,7 @@ public final class TaskCalls {
   /** Returns a builder of task documents, valid for one step on the driver thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
     // One step is enough: until the alert index has caught up, a pause is shown without its note.
-    boolean unused = alertIndex.catchUp(node);
+    var _ = alertIndex.catchUp(node);
     return new TaskDocuments(
         node, alertIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
   }

@@ -78,7 +78,7 @@ public final class TaskChanges {
         newest == lastArrival
             ? List.of()
             : node.ledger().reader().arrivals(lastArrival, ENTRIES_MAX);
-    lastArrival = entries.isEmpty() ? newest : entries.get(entries.size() - 1).arrival();
+    lastArrival = entries.isEmpty() ? newest : entries.getLast().arrival();
     caughtUp = lastArrival == newest;
     firstEntryId = firstEntryId.or(() -> readFirstEntryId(node));
     return changes(node, entries);
@@ -154,16 +154,16 @@ public final class TaskChanges {
   private record Transition(int gen, TaskStatus status, String reason) {}
 
   private static Optional<Transition> transitionOf(Body body) {
-    if (body instanceof Body.Life life) {
-      TaskStatus status = TaskStatus.valueOf(life.phase().name());
-      return Optional.of(new Transition(life.gen(), status, life.reason()));
-    } else if (body instanceof Body.Cancel cancel) {
-      return Optional.of(new Transition(cancel.gen(), TaskStatus.CANCELLED, cancel.reason()));
-    } else if (body instanceof Body.Reopen reopen) {
-      return Optional.of(new Transition(reopen.gen(), TaskStatus.OPEN, ""));
-    }
-    return body instanceof Body.Create
-        ? Optional.of(new Transition(0, TaskStatus.OPEN, ""))
-        : Optional.empty();
+    return switch (body) {
+      case Body.Life life -> {
+        TaskStatus status = TaskStatus.valueOf(life.phase().name());
+        yield Optional.of(new Transition(life.gen(), status, life.reason()));
+      }
+      case Body.Cancel cancel ->
+          Optional.of(new Transition(cancel.gen(), TaskStatus.CANCELLED, cancel.reason()));
+      case Body.Reopen reopen -> Optional.of(new Transition(reopen.gen(), TaskStatus.OPEN, ""));
+      case Body.Create _ -> Optional.of(new Transition(0, TaskStatus.OPEN, ""));
+      default -> Optional.empty();
+    };
   }
 }

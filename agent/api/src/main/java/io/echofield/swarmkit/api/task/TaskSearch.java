@@ -48,7 +48,7 @@ final class TaskSearch {
       if (found.size() > max || page.size() < PAGE_TASKS) {
         return toPage(found, max);
       }
-      last = Optional.of(page.get(page.size() - 1));
+      last = Optional.of(page.getLast());
     }
     return new ListPage<>(found, last.map(TaskSortKey::toString));
   }

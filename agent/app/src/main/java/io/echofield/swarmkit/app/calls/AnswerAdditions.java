@@ -36,39 +36,45 @@ final class AnswerAdditions {
   private static Optional<Record> agentFields(AgentNode node, Record core) {
     Settings settings = node.settings();
     Optional<String> title = node.closedSwarm().map(swarm -> swarm.title());
-    if (core instanceof NodeStatus status) {
-      List<NodeStatus.Suggestion> steps =
-          Stream.concat(OwnerAdvice.of(node).stream(), node.features().suggestions()).toList();
-      return Optional.of(
-          new NodeStatus.Standing(
-              title.isPresent(),
-              title,
-              steps,
-              title.isPresent()
-                  ? Optional.of(SoleDuties.of(node, status.senders()))
-                  : Optional.empty()));
-    } else if (core instanceof Overview) {
-      long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
-      return Optional.of(new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));
-    } else if (core instanceof NodeHealth own) { // A peer's health uses a different record type.
-      return own.measured().map(readings -> ReadingLimits.addTo(readings, settings.checks()));
-    }
-    return Optional.empty();
+    return switch (core) {
+      case NodeStatus status -> {
+        List<NodeStatus.Suggestion> steps =
+            Stream.concat(OwnerAdvice.of(node).stream(), node.features().suggestions()).toList();
+        yield Optional.of(
+            new NodeStatus.Standing(
+                title.isPresent(),
+                title,
+                steps,
+                title.isPresent()
+                    ? Optional.of(SoleDuties.of(node, status.senders()))
+                    : Optional.empty()));
+      }
+      case Overview _ -> {
+        long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
+        yield Optional.of(
+            new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));
+      }
+      // A peer's health uses a different record type.
+      case NodeHealth own ->
+          own.measured().map(readings -> ReadingLimits.addTo(readings, settings.checks()));
+      default -> Optional.empty();
+    };
   }
 
   /** Returns an answer's suggested commands, with options appended that select this node. */
   private static Optional<Commands> commands(Record core, String options) {
     Optional<String> undo = Optional.empty();
     List<? extends HasCommands> problems;
-    if (core instanceof NodeStatus status) {
-      problems = status.problems();
-    } else if (core instanceof Overview overview) {
-      problems = overview.problems();
-    } else if (core instanceof Acknowledged ack) {
-      undo = ack.undo().map(command -> command + options);
-      problems = ack.problems();
-    } else {
-      return Optional.empty();
+    switch (core) {
+      case NodeStatus status -> problems = status.problems();
+      case Overview overview -> problems = overview.problems();
+      case Acknowledged ack -> {
+        undo = ack.undo().map(command -> command + options);
+        problems = ack.problems();
+      }
+      default -> {
+        return Optional.empty();
+      }
     }
     return Optional.of(
         new Commands(undo, problems.stream().map(row -> row.withOptions(options)).toList()));

@@ -15,7 +15,6 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -125,7 +124,7 @@ public final class HostJobs implements Jobs {
       }
     } else {
       // Refreshes the time zone, which quiet hours and times in messages also use.
-      ZoneId unused = MachineZone.current();
+      var _ = MachineZone.current();
       cycles.start(onFinished);
     }
   }

@@ -52,7 +52,7 @@ public final class KeptOutput {
         return result;
       } finally {
         // Clear the interrupt that stopped the script: it would close the output file.
-        boolean unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         // Successful scheduled runs are not stored, to limit disk wear.
         if (!dryRun && (failed || job.term() != Job.RunAction.NO_TASK_TERM)) {
           store(restarts ? parameters.getOrDefault("service", "") : "");

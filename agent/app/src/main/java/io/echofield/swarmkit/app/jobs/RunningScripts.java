@@ -60,7 +60,7 @@ public final class RunningScripts {
         job.resumed()
             ? find(job).orElseGet(() -> launch(job, runsAsRoot, run))
             : launch(job, runsAsRoot, run);
-    CompletableFuture<Void> unused = script.completion.thenAccept(onFinished);
+    var _ = script.completion.thenAccept(onFinished);
   }
 
   private Script launch(Job.RunAction job, boolean runsAsRoot, Supplier<HostJobs.Result> run) {

@@ -101,7 +101,7 @@ final class SnapshotFile {
         }
       }
       progress.report("writing entries", written, total);
-      page = view.reader().arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);
+      page = view.reader().arrivals(page.getLast().arrival(), PAGE_ENTRIES);
     }
     if (written != total) {
       throw new IOException(

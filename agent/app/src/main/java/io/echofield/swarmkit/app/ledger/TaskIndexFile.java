@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -99,7 +98,7 @@ public final class TaskIndexFile implements AutoCloseable {
    * it does.
    */
   public void load() {
-    Future<Long> unused = driver.query(this::load);
+    var _ = driver.query(this::load);
   }
 
   private long load(SwarmNode node) {
@@ -110,7 +109,7 @@ public final class TaskIndexFile implements AutoCloseable {
 
   /** Starts updating the file periodically. */
   public void start() {
-    Future<?> unused =
+    var _ =
         scheduler.scheduleWithFixedDelay(
             () -> save(false), CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }

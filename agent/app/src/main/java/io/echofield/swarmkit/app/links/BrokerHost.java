@@ -41,7 +41,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -145,7 +144,7 @@ public final class BrokerHost implements AutoCloseable {
         new BrokerHost(settings, driver, accountKey, admissions, brokers.get(), slot, clients);
     CompletableFuture<Void> unusedLink =
         host.runner.listening().thenAccept(endpoints -> host.connect(endpoints, links, clients));
-    ScheduledFuture<?> unused =
+    var _ =
         host.watcher.scheduleWithFixedDelay(
             host::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     return host;

@@ -103,7 +103,7 @@ public final class HubAccessControl implements HubAuthenticator {
         unknownLogins.add(author.toString(), admitted);
       }
       if (admitted) {
-        boolean unused = known ? unverifiedClients.remove(author) : unverifiedClients.add(author);
+        var _ = known ? unverifiedClients.remove(author) : unverifiedClients.add(author);
         return Optional.of(Rank.MEMBER);
       }
     }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -98,7 +97,7 @@ public final class HubHost implements AutoCloseable {
   /** Starts to listen in the background. */
   public void start() {
     driver.addLink(hub);
-    ScheduledFuture<?> unused = watcher.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
+    var _ = watcher.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
   }
 
   /**

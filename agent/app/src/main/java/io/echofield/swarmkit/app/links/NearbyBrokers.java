@@ -40,7 +40,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -124,7 +123,7 @@ public final class NearbyBrokers implements AutoCloseable {
   /** Starts discovery in the background. */
   public void start() {
     // Delay the first poll, because small machines are busy while the node starts.
-    ScheduledFuture<?> unused =
+    var _ =
         watcher.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -372,7 +371,7 @@ public final class NearbyBrokers implements AutoCloseable {
       Link link = links.discoveredLink(setting);
       LOG.info("link={} found={}", wanted.name(), setting.address());
       // The previous link of this name may still be closing.
-      CompletableFuture<Void> unused =
+      var _ =
           closingLinks
               .getOrDefault(wanted.name(), CompletableFuture.completedFuture(null))
               .thenRun(() -> driver.addLink(link));

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -73,8 +72,7 @@ public final class SensorSubscriptions implements AutoCloseable {
       subscription.stateBySource.values().forEach(SensorState::onBrokerMissing);
     } else {
       subscription.onDisconnected(SensorState.NOT_CONNECTED);
-      CompletableFuture<Void> unused =
-          brokers.clientSettings(broker, LOG_NAME).thenAccept(subscription::connect);
+      var _ = brokers.clientSettings(broker, LOG_NAME).thenAccept(subscription::connect);
     }
     return subscription;
   }

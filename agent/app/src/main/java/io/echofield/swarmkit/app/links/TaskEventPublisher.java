@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,7 +46,7 @@ public final class TaskEventPublisher implements AutoCloseable {
    */
   public static TaskEventPublisher start(NodeDriver driver, Consumer<Bytes> out) {
     TaskEventPublisher publisher = new TaskEventPublisher(driver, out);
-    ScheduledFuture<?> unused =
+    var _ =
         publisher.thread.scheduleWithFixedDelay(
             publisher::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     return publisher;

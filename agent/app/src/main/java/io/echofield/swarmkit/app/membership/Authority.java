@@ -232,7 +232,7 @@ public final class Authority {
     }
     RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);
     // A node that lacks the newest key cannot pass it on.
-    long unused =
+    var _ =
         changeRoster(node ->
             new RosterChange(
                 List.of(item),

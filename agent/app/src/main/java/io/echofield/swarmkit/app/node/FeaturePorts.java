@@ -255,7 +255,7 @@ final class FeaturePorts extends AbstractModule {
 
       @Override
       public void pauseSwarm(boolean paused) throws IOException {
-        long unused = RefusalMapper.runForCall(() -> node.authority().pause(paused));
+        var _ = RefusalMapper.runForCall(() -> node.authority().pause(paused));
       }
     };
   }

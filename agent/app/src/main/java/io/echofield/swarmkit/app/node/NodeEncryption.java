@@ -8,7 +8,6 @@ import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
-import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ final class NodeEncryption implements EncryptionSwitch {
   @Override
   public void requireAuthority() {
     try {
-      Ed25519Signer unused = node.authority().signer();
+      var _ = node.authority().signer();
     } catch (AgentException e) {
       throw new CallRefusal(
           e.exit(), "only the node with the authority key can switch encryption on", e.next(), e);
@@ -51,7 +50,7 @@ final class NodeEncryption implements EncryptionSwitch {
 
   @Override
   public void switchOn(Consumer<SwarmNode> check) {
-    long unused = RefusalMapper.runForCall(() -> node.authority().encrypt(check));
+    var _ = RefusalMapper.runForCall(() -> node.authority().encrypt(check));
   }
 
   @Override

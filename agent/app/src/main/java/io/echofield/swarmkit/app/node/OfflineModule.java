@@ -50,10 +50,8 @@ final class OfflineModule extends AbstractModule {
         return new Wait(WaitCode.WAIT_NO_AGENT.reason());
       }
 
-      /**
-       * Returns the orders that run as root. They continue without an agent, so a command must not
-       * mark them as interrupted.
-       */
+      // Orders that run as root continue without an agent, so a command must not mark them as
+      // interrupted.
       @Override
       public List<Job.RunAction> resumableJobs() {
         return new RootResults(Path.of("/"))

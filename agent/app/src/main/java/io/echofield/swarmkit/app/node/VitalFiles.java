@@ -79,7 +79,7 @@ public final class VitalFiles {
 
   private boolean loads(KeyLoader loader) {
     try {
-      Object unused = loader.load(folders.keys());
+      var _ = loader.load(folders.keys());
       return true;
     } catch (KeyException e) {
       return false;

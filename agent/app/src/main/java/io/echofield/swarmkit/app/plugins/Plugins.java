@@ -306,18 +306,18 @@ public final class Plugins {
   /** Returns a one-line description of a failure, unwrapping Guice errors. */
   public static String reason(Throwable thrown) {
     String text;
-    if (thrown instanceof CreationException guice) {
-      text = guice.getErrorMessages().iterator().next().getMessage();
-    } else if (thrown instanceof ProvisionException guice) {
-      text = guice.getErrorMessages().iterator().next().getMessage();
-    } else if (thrown instanceof InvocationTargetException made) {
-      return reason(made.getCause());
-    } else if (thrown instanceof ClassNotFoundException) {
-      text = "it has no class " + thrown.getMessage();
-    } else if (thrown instanceof IllegalArgumentException && thrown.getMessage() != null) {
-      text = thrown.getMessage();
-    } else {
-      text = thrown.getClass().getSimpleName() + ": " + thrown.getMessage();
+    switch (thrown) {
+      case CreationException guice ->
+          text = guice.getErrorMessages().iterator().next().getMessage();
+      case ProvisionException guice ->
+          text = guice.getErrorMessages().iterator().next().getMessage();
+      case InvocationTargetException made -> {
+        return reason(made.getCause());
+      }
+      case ClassNotFoundException _ -> text = "it has no class " + thrown.getMessage();
+      case IllegalArgumentException _ when thrown.getMessage() != null ->
+          text = thrown.getMessage();
+      default -> text = thrown.getClass().getSimpleName() + ": " + thrown.getMessage();
     }
     Matcher duplicate = DUPLICATE_KEY.matcher(text);
     if (duplicate.lookingAt()) {

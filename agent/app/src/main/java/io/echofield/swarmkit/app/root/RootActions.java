@@ -129,8 +129,7 @@ public final class RootActions {
   private RemediationHandler withServiceCheck(
       Action action, Job.RunAction job, RemediationHandler restart) {
     return (parameters, dryRun, deadlineNanos) -> {
-      Action unused =
-          dryRun ? action : allServices.check(action, parameters, job.order(), deadlineNanos);
+      var _ = dryRun ? action : allServices.check(action, parameters, job.order(), deadlineNanos);
       return restart.run(parameters, dryRun, deadlineNanos);
     };
   }
@@ -170,6 +169,6 @@ public final class RootActions {
 
   /** Checks that the root process responds. */
   public static void probe(long deadlineNanos) throws RemedyException {
-    String unused = RootCall.sendControlRequest(RootProcess.PROBE, deadlineNanos);
+    var _ = RootCall.sendControlRequest(RootProcess.PROBE, deadlineNanos);
   }
 }

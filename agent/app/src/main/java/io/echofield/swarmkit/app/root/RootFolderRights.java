@@ -55,8 +55,7 @@ public final class RootFolderRights implements FolderRights {
       return;
     }
     try {
-      String unused =
-          RootCall.sendControlRequest(requestFor(sourceFolder).text(), now + CALL_NANOS_MAX);
+      var _ = RootCall.sendControlRequest(requestFor(sourceFolder).text(), now + CALL_NANOS_MAX);
     } catch (RemedyException e) {
       // The source reports that it cannot delete, and the root process logs why.
     }

@@ -50,7 +50,7 @@ public final class RootLogs implements LogSource {
         new RootRequest(
             TransferKind.LOGS.action(), false, false, new TreeMap<>(values), Optional.empty());
     try {
-      String unused = RootAnswer.read(call.get().send(request.text(), deadline));
+      var _ = RootAnswer.read(call.get().send(request.text(), deadline));
     } catch (RemedyException e) {
       throw new IOException(e.getMessage(), e);
     }

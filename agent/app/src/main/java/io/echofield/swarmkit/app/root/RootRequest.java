@@ -63,14 +63,14 @@ record RootRequest(
     boolean order = parallel || text.startsWith(ORDER);
     String rest = order ? text.substring(text.indexOf(' ') + 1) : text;
     List<String> lines = new ArrayList<>(List.of(rest.split("\n", -1)));
-    if (!lines.remove(lines.size() - 1).isEmpty()) {
+    if (!lines.removeLast().isEmpty()) {
       return new Decoded.Rejected<>("the request is incomplete");
     } else if (lines.isEmpty() || !ActionName.isLegal(lines.get(0))) {
       return new Decoded.Rejected<>("the request names no action");
     }
-    Optional<Attempt> attempt = Attempt.read(lines.get(lines.size() - 1));
+    Optional<Attempt> attempt = Attempt.read(lines.getLast());
     if (attempt.isPresent()) {
-      lines.remove(lines.size() - 1);
+      lines.removeLast();
     }
     if (lines.size() > VALUES_MAX + 1) {
       return new Decoded.Rejected<>("the request has more than " + VALUES_MAX + " values");

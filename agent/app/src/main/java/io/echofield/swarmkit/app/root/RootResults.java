@@ -17,7 +17,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -216,7 +215,7 @@ public final class RootResults {
       if (readJob(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {
           // The lock is held until the channel closes.
-          FileLock unused = channel.lock(0, Long.MAX_VALUE, true);
+          var _ = channel.lock(0, Long.MAX_VALUE, true);
           List<String> lines = lines(channel);
           if (lines.size() > 1
               && readJob(lines, job.lane()).filter(job::isSameAttempt).isPresent()) {

@@ -58,8 +58,7 @@ public final class RootStop {
   private static void sendStopRequest(Job.RunAction job) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     try {
-      String unused =
-          RootCall.sendControlRequest(REQUEST_PREFIX + Attempt.of(job).text() + "\n", deadline);
+      var _ = RootCall.sendControlRequest(REQUEST_PREFIX + Attempt.of(job).text() + "\n", deadline);
     } catch (RemedyException e) {
       LOG.warn("script={} stop=failed reason=\"{}\"", job.action(), e.getMessage());
     }

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.SpareFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -55,7 +54,7 @@ public final class RootUsageCounter {
    */
   Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
     try (FileChannel lock = openLock()) {
-      FileLock unused = lock.lock(); // The lock is held until the channel closes.
+      var _ = lock.lock(); // The lock is held until the channel closes.
 
       Path file = folder.resolve(action.text());
       List<Long> uses = readUseTimes(file);

@@ -76,7 +76,7 @@ class HostJobsTest {
                   fresh.start(new Job.RunChecks(), ended::add);
                   do {
                     results.add((Event.CheckFinished) end());
-                  } while (!results.get(results.size() - 1).complete());
+                  } while (!results.getLast().complete());
                   return fresh;
                 },
                 fresh -> hasBegun.get() && results.get(0).findings().readings().contains(FLOW));

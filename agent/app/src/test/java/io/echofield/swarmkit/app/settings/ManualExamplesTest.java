@@ -131,7 +131,7 @@ class ManualExamplesTest {
     }
     Settings base = new SettingsFixture(folder).settings(installed());
     Faults faults = new Faults();
-    SharedReader.Result unused =
+    var _ =
         SharedReader.check(
             example.page(),
             new SharedContent(example.yaml(), scripts),

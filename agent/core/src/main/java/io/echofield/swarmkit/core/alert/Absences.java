@@ -80,7 +80,7 @@ public final class Absences {
       // Search all groups, not just the last, because radio and non-radio machines may be
       // interleaved.
       groups.stream()
-          .filter(group -> isSameGroup(group.get(group.size() - 1), view))
+          .filter(group -> isSameGroup(group.getLast(), view))
           .findFirst()
           .ifPresentOrElse(
               group -> group.add(view), () -> groups.add(new ArrayList<>(List.of(view))));

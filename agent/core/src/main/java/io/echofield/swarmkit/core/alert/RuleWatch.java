@@ -108,7 +108,7 @@ public final class RuleWatch {
         due.add(alert);
       }
     }
-    return due;
+    return List.copyOf(due);
   }
 
   /**

@@ -17,7 +17,7 @@ public interface HistoryReader {
     return Stream.iterate(
             history(key, afterArrival, HISTORY_PAGE_ENTRIES),
             page -> !page.isEmpty(),
-            page -> history(key, page.get(page.size() - 1).arrival(), HISTORY_PAGE_ENTRIES))
+            page -> history(key, page.getLast().arrival(), HISTORY_PAGE_ENTRIES))
         .flatMap(List::stream);
   }
 }

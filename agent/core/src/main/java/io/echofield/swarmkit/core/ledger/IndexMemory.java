@@ -55,7 +55,7 @@ public final class IndexMemory {
     filed
         .storage()
         .ifPresent(files -> ledger.index().filedTasks().setStorage(files, filed.sizes()));
-    long unused = restore(earlier.indexSnapshots().snapshot());
+    var _ = restore(earlier.indexSnapshots().snapshot());
   }
 
   /**
@@ -65,7 +65,7 @@ public final class IndexMemory {
   public void resume(Ledger earlier) {
     FiledTasks filed = earlier.index().filedTasks();
     if (ledger.index().filedTasks().storage().isEmpty() && filed.storage().isPresent()) {
-      long unused = attachFiles(filed.storage().get(), filed.sizes());
+      var _ = attachFiles(filed.storage().get(), filed.sizes());
     }
   }
 

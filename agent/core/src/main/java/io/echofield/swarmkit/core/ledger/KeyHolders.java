@@ -47,8 +47,7 @@ public record KeyHolders(List<Author> membersWithoutKey, boolean consistent) {
       // The key is the initial one, or the roster version that created it has not arrived.
       return CONSISTENT;
     }
-    Set<Author> holders =
-        new TreeSet<>(recipientsByChange.get(rotations.get(rotations.size() - 1)));
+    Set<Author> holders = new TreeSet<>(recipientsByChange.get(rotations.getLast()));
     if (rotations.size() == 1) {
       recipientsByChange.values().forEach(holders::addAll);
     }

@@ -477,7 +477,7 @@ public final class Ledger implements Trust {
     List<StoredEntry> after = updated.orElse(before);
     List<EntryId> ids = new ArrayList<>(after.size());
     after.forEach(stored -> ids.add(stored.entry().id()));
-    return ids;
+    return List.copyOf(ids);
   }
 
   private void replaceLiveEntries(TaskKey task, List<StoredEntry> before, List<StoredEntry> after) {

@@ -185,7 +185,7 @@ public final class LiveSelection {
     List<StoredEntry> distinct = new ArrayList<>();
     remarks.sort(Comparator.comparing(StoredEntry::entry, BY_TIME));
     for (StoredEntry remark : remarks) {
-      if (distinct.isEmpty() || !distinct.get(distinct.size() - 1).entry().equals(remark.entry())) {
+      if (distinct.isEmpty() || !distinct.getLast().entry().equals(remark.entry())) {
         distinct.add(remark);
       }
     }

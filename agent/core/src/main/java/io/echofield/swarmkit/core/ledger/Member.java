@@ -20,7 +20,6 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
    * in the order of the capabilities, because earlier releases reject unknown capabilities.
    */
   public boolean hasAuthority() {
-    return hasCapability(Capability.OPERATOR)
-        && capabilities.get(capabilities.size() - 1) == Capability.OPERATOR;
+    return hasCapability(Capability.OPERATOR) && capabilities.getLast() == Capability.OPERATOR;
   }
 }

@@ -27,7 +27,7 @@ public record SeqRanges(List<Range> ranges) {
 
   /** Returns the greatest number in the set, 0 if it is empty. */
   public long max() {
-    return ranges.isEmpty() ? 0 : ranges.get(ranges.size() - 1).to();
+    return ranges.isEmpty() ? 0 : ranges.getLast().to();
   }
 
   /** Returns the greatest n such that 1..n are all in the set. */
@@ -92,8 +92,8 @@ public record SeqRanges(List<Range> ranges) {
   SeqRanges followedBy(SeqRanges greater) {
     List<Range> both = new ArrayList<>(ranges);
     for (Range range : greater.ranges) {
-      boolean touches = !both.isEmpty() && both.get(both.size() - 1).to() + 1 == range.from();
-      both.add(touches ? new Range(both.remove(both.size() - 1).from(), range.to()) : range);
+      boolean touches = !both.isEmpty() && both.getLast().to() + 1 == range.from();
+      both.add(touches ? new Range(both.removeLast().from(), range.to()) : range);
     }
     return new SeqRanges(both);
   }

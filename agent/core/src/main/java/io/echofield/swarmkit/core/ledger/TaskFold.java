@@ -92,7 +92,7 @@ public final class TaskFold {
         parts.add(entry);
       }
     }
-    boolean collision = !creates.get(creates.size() - 1).entry().id().equals(create.id());
+    boolean collision = !creates.getLast().entry().id().equals(create.id());
     return parts.view(accepted, collision);
   }
 

@@ -253,7 +253,7 @@ public final class TaskIndex {
    */
   public boolean advanceAll() {
     if (filedTasks.isOutOfSpace()) {
-      boolean unused = filedTasks.spillFrom(buckets, unindexedToArrival);
+      var _ = filedTasks.spillFrom(buckets, unindexedToArrival);
     }
     return filedTasks.isOutOfSpace() ? advance(false) && unindexedToArrival == 0 : advance(true);
   }

@@ -62,7 +62,7 @@ final class TaskParts {
         current.add(attempt.getValue());
       }
     }
-    int term = current.isEmpty() ? 0 : phaseChangeOf(current.get(current.size() - 1)).term();
+    int term = current.isEmpty() ? 0 : phaseChangeOf(current.getLast()).term();
     TreeSet<Author> starters = new TreeSet<>();
     TreeSet<Author> nonFailedAuthors = new TreeSet<>();
     boolean doubleRun = false;

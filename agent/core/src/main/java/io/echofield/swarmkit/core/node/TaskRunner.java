@@ -249,7 +249,7 @@ final class TaskRunner {
       }
     }
     if (page.size() == tasksPerTick()) {
-      scanCursor = Optional.of(page.get(page.size() - 1));
+      scanCursor = Optional.of(page.getLast());
     } else {
       scanInProgress = false;
       if (waitingTasks.usesSampling() && !node.ledger.isSmall()) {
@@ -512,7 +512,7 @@ final class TaskRunner {
       if (clocks.hasExchange(behind.prerequisite().key())
           && task.target().equals(Optional.of(node.self))) {
         // Queues this task's time request now, so that both answers come with one visit.
-        ExecutionGate.Verdict unused = nextSteps.judge(task, node.now);
+        var _ = nextSteps.judge(task, node.now);
       }
     } else if (step instanceof NextStep.WaitsForOtherAction needs) {
       dueTasks.await(key, order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.LogId;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -135,7 +134,7 @@ final class UndeliveredEntries {
             .reduce((earlier, later) -> later)
             .orElse(task.reason());
     boolean done = task.isSettled() && !InternalTasks.isOrder(task);
-    TaskId unused =
+    var _ =
         writer.recordRun(
             new Command.RecordRun(
                 ACTION,

@@ -118,7 +118,7 @@ public final class RealFileTree implements FileTree {
   }
 
   private void changeParent(String path, FolderChange change) throws IOException {
-    boolean unused =
+    var _ =
         inFolder(
             TreePaths.parent(path),
             folder -> {

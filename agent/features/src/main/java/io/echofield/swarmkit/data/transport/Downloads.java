@@ -202,7 +202,7 @@ public final class Downloads {
   /** Records that a download may have progressed, ended, or opened its file. */
   void touch(Download download) {
     changed.accept(download);
-    boolean unused = download.holdsFile() ? open.add(download) : open.remove(download);
+    var _ = download.holdsFile() ? open.add(download) : open.remove(download);
     if (download.end().isPresent()) {
       sourceOf(download).window().forget(download.stream());
     }

@@ -59,8 +59,7 @@ final class NoteFragments {
       return Optional.empty();
     }
     Key key = new Key(message.from(), stream.id(), count);
-    SortedMap<Integer, String> fragments =
-        incomplete.computeIfAbsent(key, unused -> new TreeMap<>());
+    SortedMap<Integer, String> fragments = incomplete.computeIfAbsent(key, _ -> new TreeMap<>());
     fragments.put(index, fragment);
     if (fragments.size() < count) {
       return Optional.empty();

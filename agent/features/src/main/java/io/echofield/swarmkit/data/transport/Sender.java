@@ -193,7 +193,7 @@ public final class Sender implements AutoCloseable {
     }
     TransferMessage passed =
         StreamId.of(message).message(message.from(), message.to(), message.hops() + 1, content);
-    boolean unused = nextHop.isPresent() && send(nextHop.get(), passed);
+    var _ = nextHop.isPresent() && send(nextHop.get(), passed);
   }
 
   private boolean send(NextHop nextHop, TransferMessage message) throws InterruptedException {

@@ -251,6 +251,6 @@ public final class TransferRouter {
 
   /** Sends a short message that is repeated if it is lost. */
   public void send(Optional<NextHop> nextHop, TransferMessage message) {
-    boolean unused = nextHop.isPresent() && sendAttempt(nextHop.get(), message).getAsBoolean();
+    var _ = nextHop.isPresent() && sendAttempt(nextHop.get(), message).getAsBoolean();
   }
 }

@@ -143,7 +143,7 @@ final class AlertQueue {
    */
   void markDelivered(List<Entry> sent, Alert message, List<String> deferred) {
     entries.removeAll(sent);
-    Entry last = sent.get(sent.size() - 1);
+    Entry last = sent.getLast();
     QueuedAlert queued = sent.size() == 1 ? last.queued : last.queued.withAlert(message);
     deferred.forEach(
         receiver -> entries.add(new Entry(queued.withRecipient(receiver), last.offer)));

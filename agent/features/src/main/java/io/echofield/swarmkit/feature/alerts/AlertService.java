@@ -32,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -115,7 +114,7 @@ public final class AlertService implements AutoCloseable {
     AlertService service = new AlertService(context, options, dispatcher);
     service.watch.restoreLinks(context.api().restoredLinks());
     service.driver.addHook(AfterCommitHook.of((core, now) -> service.followPresence()));
-    ScheduledFuture<?> unused =
+    var _ =
         service.executor.scheduleWithFixedDelay(
             service::poll, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return service;

@@ -40,7 +40,7 @@ record AlertTimes(ZoneId zone) {
 
   /** Combines several alerts into one summary. */
   Alert summary(List<Alert> notices, Instant now) {
-    Alert last = notices.get(notices.size() - 1);
+    Alert last = notices.getLast();
     StringBuilder text = new StringBuilder();
     text.append(notices.size())
         .append(" messages queued since ")

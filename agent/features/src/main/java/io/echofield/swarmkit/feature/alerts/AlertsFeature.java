@@ -55,23 +55,23 @@ final class AlertsFeature implements Feature {
         .map(HeartbeatService::row)
         .flatMap(AlertReport::heartbeatProblem)
         .ifPresent(problems::add);
-    return problems;
+    return List.copyOf(problems);
   }
 
   @Override
   public Optional<Record> extraFields(Record answer) {
-    if (answer instanceof NodeStatus status) {
-      return Optional.of(calls.destinations(status.senders()));
-    } else if (answer instanceof Overview overview) {
-      return Optional.of(calls.destinations(overview.senders()));
-    } else if (answer instanceof LinkDetails details) {
-      LinkName link = new LinkName(details.link().name());
-      long defaultMillis = node.setting(AlertsModule.SILENT_AFTER);
-      long millis =
-          node.driver().query(core -> core.silenceTimeoutMillis(link, defaultMillis)).join();
-      return Optional.of(new AlertFields(Optional.empty(), Optional.of(millis / 1_000)));
-    }
-    return Optional.empty();
+    return switch (answer) {
+      case NodeStatus status -> Optional.of(calls.destinations(status.senders()));
+      case Overview overview -> Optional.of(calls.destinations(overview.senders()));
+      case LinkDetails details -> {
+        LinkName link = new LinkName(details.link().name());
+        long defaultMillis = node.setting(AlertsModule.SILENT_AFTER);
+        long millis =
+            node.driver().query(core -> core.silenceTimeoutMillis(link, defaultMillis)).join();
+        yield Optional.of(new AlertFields(Optional.empty(), Optional.of(millis / 1_000)));
+      }
+      default -> Optional.empty();
+    };
   }
 
   @Override

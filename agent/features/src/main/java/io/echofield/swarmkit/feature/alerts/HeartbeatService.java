@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -82,8 +81,7 @@ public final class HeartbeatService implements AutoCloseable {
 
   private synchronized void schedule(Duration delay) {
     if (!executor.isShutdown()) {
-      ScheduledFuture<?> unused =
-          executor.schedule(this::runAndReschedule, delay.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = executor.schedule(this::runAndReschedule, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
@@ -108,7 +106,7 @@ public final class HeartbeatService implements AutoCloseable {
       return RETRY_MAX;
     }
     try {
-      String unused = call();
+      var _ = call();
       return PERIOD;
     } catch (DeliveryException e) {
       Duration backoff = e.isPermanent() ? PERIOD : backoff();

@@ -229,7 +229,7 @@ public final class CarryCalls implements AgentCalls {
           entries.stream()
               .filter(entry -> !node.hasConfirmed(peer, entry))
               .forEach(entry -> lacking.add(entry.arrival())));
-      next = entries.get(entries.size() - 1).arrival();
+      next = entries.getLast().arrival();
     }
     return Documents.of(
             "sync.lacking",

@@ -138,7 +138,7 @@ final class DriveVisit {
   private void leaveText(MediumFinder.Medium medium, VisitResult result)
       throws DriveAccess.HungException {
     try {
-      boolean unused =
+      var _ =
           access.call(() -> {
             boolean isMounted = medium.contains(medium.mountPoint());
             if (isMounted) {

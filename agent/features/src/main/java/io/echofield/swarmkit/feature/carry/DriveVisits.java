@@ -117,7 +117,7 @@ final class DriveVisits {
     boolean wasFailed = failure.problem().isPresent();
     failure.record(ending, isFailed && isBaseOutOfReach());
     if (wasFailed != failure.problem().isPresent()) {
-      var unused = node.driver().command(new Command.CheckNow());
+      var _ = node.driver().command(new Command.CheckNow());
     }
   }
 

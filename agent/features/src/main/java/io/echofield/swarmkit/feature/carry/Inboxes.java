@@ -91,8 +91,7 @@ public final class Inboxes {
   private static void await(Map<InboxLink, CompletableFuture<Void>> polls) {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(polls.values().toArray(CompletableFuture[]::new));
-    CompletableFuture<Void> unused =
-        all.completeOnTimeout(null, POLL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = all.completeOnTimeout(null, POLL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     all.join();
     polls.forEach((link, poll) -> {
       if (!poll.isDone()) {
@@ -109,7 +108,7 @@ public final class Inboxes {
   /** As {@link #poll}, without waiting. */
   public void pollAsync() {
     for (InboxLink link : links) {
-      CompletableFuture<Void> unused = link.pollNow(0);
+      var _ = link.pollNow(0);
     }
   }
 

@@ -41,7 +41,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -183,7 +182,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private synchronized void startVan() {
     if (running && van.isEmpty()) {
       van = Optional.of(new VanRunner(node, transfers, limit));
-      Future<?> unused =
+      var _ =
           node.driver()
               .query(core -> {
                 look(core);

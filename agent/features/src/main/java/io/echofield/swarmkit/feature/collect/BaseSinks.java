@@ -56,7 +56,7 @@ final class BaseSinks {
   /** Returns a sink, and starts it if necessary. */
   SinkRunner of(SourceKind kind) {
     return startedByKind
-        .computeIfAbsent(kind, unused -> new Started(destinationOf(kind), start(kind)))
+        .computeIfAbsent(kind, _ -> new Started(destinationOf(kind), start(kind)))
         .runner();
   }
 

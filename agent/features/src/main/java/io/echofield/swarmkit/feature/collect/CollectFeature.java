@@ -20,7 +20,6 @@ import io.echofield.swarmkit.setting.SettingValues;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
@@ -84,7 +83,7 @@ final class CollectFeature implements Feature {
   }
 
   private void followSoon() {
-    Future<?> unused =
+    var _ =
         node.driver()
             .query(core -> {
               follow(core);

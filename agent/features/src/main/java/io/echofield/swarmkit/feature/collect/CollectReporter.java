@@ -166,7 +166,7 @@ final class CollectReporter implements Feature, ExecutionHook {
             (status.losses().isEmpty() ? status : withLedger(status))
                 .problems(settings.current().get(CollectModule.FOLDER)));
     found.addAll(collect.service().orElseThrow().removedStations().problems());
-    return found;
+    return List.copyOf(found);
   }
 
   @Override

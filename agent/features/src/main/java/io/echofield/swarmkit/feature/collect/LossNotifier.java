@@ -103,6 +103,6 @@ final class LossNotifier implements AutoCloseable {
 
   @Override
   public void close() {
-    boolean unused = worker.stop();
+    var _ = worker.stop();
   }
 }

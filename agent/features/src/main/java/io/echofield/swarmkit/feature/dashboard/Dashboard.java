@@ -111,7 +111,7 @@ final class Dashboard {
     if (renew) {
       key = ReaderKey.random();
       saveLink();
-      List<Row> unused = revokeLogins(Optional.empty());
+      var _ = revokeLogins(Optional.empty());
     }
     return links("page.link", node, url, key.text());
   }

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallBody;
 import io.echofield.swarmkit.web.CallThreads;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -102,7 +101,7 @@ final class OperatorHandler {
   }
 
   private void revoke(BrowserLogins.Login login) {
-    List<BrowserLogins.Login> unused = logins.revoke(Optional.of(login.id()));
+    var _ = logins.revoke(Optional.of(login.id()));
     LOG.info("page=logout login=\"{}\" id={}", login.name(), login.id());
   }
 }

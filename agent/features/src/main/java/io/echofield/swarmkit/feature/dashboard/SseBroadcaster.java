@@ -105,7 +105,7 @@ final class SseBroadcaster implements AutoCloseable {
 
   void release(Reader reader) {
     synchronized (readers) {
-      boolean unused = readers.remove(reader);
+      var _ = readers.remove(reader);
     }
   }
 

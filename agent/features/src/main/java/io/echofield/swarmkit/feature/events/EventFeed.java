@@ -73,7 +73,7 @@ public final class EventFeed {
     try {
       NodeDriver now = driver.get();
       if (now != currentDriver) {
-        boolean unused = NodeAnswers.await(now.query(tasks::onRestart));
+        var _ = NodeAnswers.await(now.query(tasks::onRestart));
         currentDriver = now;
       }
       do {

@@ -70,7 +70,7 @@ final class EarlierRolls {
         }
       }
     }
-    return replaced;
+    return List.copyOf(replaced);
   }
 
   /** Whether the roll has expired without any other failure. */

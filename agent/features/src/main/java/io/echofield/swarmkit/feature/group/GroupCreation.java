@@ -8,7 +8,6 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.TaskAdded;
-import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.api.task.TaskCheck.Result;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -101,8 +100,7 @@ final class GroupCreation {
     TaskKey head = plan.write(request, client::write).key();
     for (GroupReader roll : replaced) {
       notices.add(replacementNotice(roll));
-      TaskChanged unused =
-          runner.runBetweenSteps(() -> new GroupChanges(client, roll).replaceBy(head));
+      var _ = runner.runBetweenSteps(() -> new GroupChanges(client, roll).replaceBy(head));
     }
     return GroupReader.of(client, hooks, head).orElseThrow();
   }

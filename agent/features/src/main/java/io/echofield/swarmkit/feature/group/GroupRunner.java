@@ -151,7 +151,7 @@ final class GroupRunner implements AutoCloseable {
     unfinished.remove(key);
     client.run(node -> {
       // Update the index first, or the group's latest note would list it as a record again.
-      boolean unused = node.ledger().index().advanceRecent();
+      var _ = node.ledger().index().advanceRecent();
       node.ledger().index().markOutdated(key);
     });
   }
@@ -215,7 +215,7 @@ final class GroupRunner implements AutoCloseable {
             : findStopCause(active, roll).or(() -> texts.checkNextBatch(group, roll.nextBatch()));
     if (notes.cancelReason().isPresent()) {
       // The node that cancelled the group may not have known the newest tasks.
-      int unused = writer.cancel(group, roll.members(), notes.cancelReason().get());
+      var _ = writer.cancel(group, roll.members(), notes.cancelReason().get());
       writer.addNote(group, GroupNote.Mark.ENDED);
     } else if (cause.isPresent()) {
       stop(group, roll, cause.get());
@@ -223,7 +223,7 @@ final class GroupRunner implements AutoCloseable {
       writer.addNote(group, GroupNote.Mark.ENDED);
     } else if (notes.stopReason().isEmpty()) {
       if (notes.isApproved()) {
-        int unused =
+        var _ =
             writer.approve(
                 group, roll.members().stream().filter(GroupMember::isInProgress).toList());
       }

@@ -76,12 +76,12 @@ final class GroupWriter {
             slice.stream()
                 .flatMap(one -> group.openInputs(node, one.index()))
                 .forEach(put -> commands.add(new Command.CancelTask(put.id().key(), reason))));
-    int unused = apply(commands);
+    var _ = apply(commands);
   }
 
   /** Cancels the failed tasks of a replaced roll, with a reason that preserves each failure. */
   void dismiss(GroupReader group, List<GroupMember> failed) {
-    int unused =
+    var _ =
         change(
             group,
             failed,

@@ -181,7 +181,7 @@ final class HealthCargo implements Cargo, AfterCommitHook {
     }
     Peer report = read.value();
     try {
-      var unused = node.client().execute(new Command.ImportReport(report));
+      var _ = node.client().execute(new Command.ImportReport(report));
     } catch (CallRefusal e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -362,6 +362,6 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   public void close() {
     flush();
     executor.shutdown();
-    boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
+    var _ = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }
 }

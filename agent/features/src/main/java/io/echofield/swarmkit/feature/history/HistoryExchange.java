@@ -257,6 +257,6 @@ public final class HistoryExchange implements AutoCloseable {
   @Override
   public void close() {
     executor.shutdownNow();
-    boolean unused = Daemons.awaitEnd(executor, 2_000);
+    var _ = Daemons.awaitEnd(executor, 2_000);
   }
 }

@@ -226,7 +226,7 @@ final class HistoryFetcher {
     } else if (fetch.attempts == ATTEMPTS_MAX - 1) {
       fetch.outcome.complete(HistoryGap.NO_ANSWER);
     }
-    Window newest = missing.get(missing.size() - 1);
+    Window newest = missing.getLast();
     // Refetch the last known summary, which has grown since. Start at a full hour, so that frequent
     // requests replace each other's files.
     long growing =

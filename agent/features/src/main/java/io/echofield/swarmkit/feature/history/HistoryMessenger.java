@@ -126,7 +126,7 @@ final class HistoryMessenger {
               : forward(signed, part.value().hops() + 1, nowMono);
       refusal.ifPresent(why -> refuse(message, signed.author(), back, why, nowMono));
     } else if (mine && !message.recipient().equals(self)) {
-      Optional<Kind> unused = forward(signed, part.value().hops() + 1, nowMono);
+      var _ = forward(signed, part.value().hops() + 1, nowMono);
     }
     return wantedReply ? Optional.of(message) : Optional.empty();
   }
@@ -222,8 +222,7 @@ final class HistoryMessenger {
     if (route.refusal(request.paid()).isEmpty()) {
       Hop hop = route.hop().orElseThrow();
       Bytes refusal = wire.sign(request.reply(why, requester, request.fromMillis(), Bytes.EMPTY));
-      boolean unused =
-          send(refusal, hop, 0, why == Kind.LIMIT ? refusalBudget : budget(hop), nowMono);
+      var _ = send(refusal, hop, 0, why == Kind.LIMIT ? refusalBudget : budget(hop), nowMono);
     }
   }
 

@@ -163,7 +163,7 @@ record HistorySlice(Window window, Bytes summaries) {
   HistorySlice inHours() throws IOException {
     List<Sample> hours = new ArrayList<>();
     for (Sample next : samples()) {
-      Sample last = hours.isEmpty() ? null : hours.get(hours.size() - 1);
+      Sample last = hours.isEmpty() ? null : hours.getLast();
       if (last != null
           && last.run() == next.run()
           && last.fromMillis() / HOUR_MILLIS == next.fromMillis() / HOUR_MILLIS

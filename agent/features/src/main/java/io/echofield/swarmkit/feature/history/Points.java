@@ -71,7 +71,7 @@ final class Points {
     long step = ends.getCount() == 0 ? 1 : stepMillis(ends.getMin(), ends.getMax());
     List<Point> points = new ArrayList<>();
     for (Point next : all) {
-      Point last = points.isEmpty() ? null : points.get(points.size() - 1);
+      Point last = points.isEmpty() ? null : points.getLast();
       // Setting the clock back creates extra points, so their number is capped.
       if (last == null || (last.to / step != next.to / step && points.size() < 2 * max)) {
         points.add(next);

@@ -66,14 +66,14 @@ final class Ring {
   void read(int filesMax, Reader reader) throws IOException {
     List<Path> all = List.copyOf(files().values());
     for (Path file : Tails.last(all, filesMax)) {
-      boolean unused = read(file, reader);
+      var _ = read(file, reader);
     }
   }
 
   Optional<Sample> oldest() throws IOException {
     List<Sample> found = new ArrayList<>();
     for (Path file : files().values()) {
-      boolean unused = read(file, samples -> samples.stream().limit(1).forEach(found::add));
+      var _ = read(file, samples -> samples.stream().limit(1).forEach(found::add));
       if (!found.isEmpty()) {
         break;
       }

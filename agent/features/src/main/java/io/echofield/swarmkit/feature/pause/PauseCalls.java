@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
@@ -96,8 +95,7 @@ final class PauseCalls {
   private void announce(Announcement.State state, Pause pause) {
     Author self = node.driver().query(SwarmNode::self).join();
     long until = pause.until().map(Instant::toEpochMilli).orElse(0L);
-    Reply.Result unused =
-        node.driver().command(AlertTasks.pause(self, state, until, pause.reason())).join();
+    var _ = node.driver().command(AlertTasks.pause(self, state, until, pause.reason())).join();
   }
 
   /**
@@ -136,7 +134,7 @@ final class PauseCalls {
       }
       document.put("changed", changed);
     }
-    Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
+    var _ = node.driver().command(new Command.CheckNow()).join();
     // Report a swarm-wide pause, or the user would not know why a resumed node does nothing.
     return document.with("swarm_paused", isSwarmPaused());
   }
@@ -165,7 +163,7 @@ final class PauseCalls {
         unused = request.pause().isEmpty() && !pauses.isLocal(one) && pauses.end(one);
       }
     }
-    Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
+    var _ = node.driver().command(new Command.CheckNow()).join();
   }
 
   /** Returns the paused checks that resume with the whole node; none for a single check. */

@@ -101,7 +101,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
     Optional<TaskId> task =
         addTask(new Command.AddTask(schedule.action(), node.signer().author(), spec, false));
     if (task.isPresent()) {
-      Reply.Result unused = send(new Command.AddNote(task.get().key(), schedule.note()));
+      var _ = send(new Command.AddNote(task.get().key(), schedule.note()));
     }
     return task;
   }

@@ -192,7 +192,7 @@ public final class ScheduleReader {
       }
       DayOfWeek day = ends.get(0).orElseThrow();
       days.add(day);
-      while (day != ends.get(ends.size() - 1).orElseThrow()) {
+      while (day != ends.getLast().orElseThrow()) {
         day = day.plus(1);
         days.add(day);
       }

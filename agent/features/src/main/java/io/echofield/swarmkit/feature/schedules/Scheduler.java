@@ -160,7 +160,7 @@ final class Scheduler {
     dirty |=
         removedStateByName.entrySet().removeIf(one -> cleanUpRemoved(one.getKey(), one.getValue()));
     if (dirty) {
-      boolean unused = save();
+      var _ = save();
     }
     publish();
   }
@@ -170,7 +170,7 @@ final class Scheduler {
     closed = true;
     drainCompletions();
     if (dirty) {
-      boolean unused = save();
+      var _ = save();
     }
   }
 
@@ -298,7 +298,7 @@ final class Scheduler {
     if (failed.isPresent() && !cancelled && one.log.failureTask.isEmpty()) {
       one.log.setFailureTask(failed.get(), clockMillis);
     } else if (failed.isPresent() && !cancelled) {
-      boolean unused = runs.cancel(failed.get(), "it failed, like an earlier run of its schedule");
+      var _ = runs.cancel(failed.get(), "it failed, like an earlier run of its schedule");
     }
     dirty = true;
   }

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.driver.Jobs;
@@ -95,7 +94,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     List<String> names = readingNames();
     if (!names.equals(reportedReadings)) {
       reportedReadings = names;
-      Reply.Result unused = NodeAnswers.await(node.driver().command(new Command.CheckNow()));
+      var _ = NodeAnswers.await(node.driver().command(new Command.CheckNow()));
     }
   }
 

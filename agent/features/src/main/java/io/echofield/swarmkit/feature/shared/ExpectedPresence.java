@@ -52,7 +52,7 @@ final class ExpectedPresence {
       }
     }
     // A refusal must not hold up the node's own settings. The next change or start tries again.
-    var unused = client.commands(missing, "config.share");
+    var _ = client.commands(missing, "config.share");
   }
 
   private static List<Member> unheardMembers(SwarmNode node) {

@@ -14,7 +14,6 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +92,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   private void schedule(long millis) {
     if (scheduled.compareAndSet(false, true)) {
-      Future<?> unused = executor.schedule(this::poll, millis, TimeUnit.MILLISECONDS);
+      var _ = executor.schedule(this::poll, millis, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -126,7 +126,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
                   || (text.yaml().isEmpty()
                       && activeTexts.stream().noneMatch(one -> one.label().equals(text.label()))));
       wanted.keySet().forEach(share -> answers.put(share, waits));
-      boolean unused = sendAnswers(answers);
+      var _ = sendAnswers(answers);
       return false;
     } else if (!same && !runTrial(texts)) {
       return false;

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -64,7 +63,7 @@ public final class TrafficCounter implements AutoCloseable {
    */
   public static TrafficCounter start(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
     TrafficCounter counter = new TrafficCounter(file, tariffs, driver);
-    Future<?> unused =
+    var _ =
         counter.executor.scheduleWithFixedDelay(
             counter::poll, 0, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
     return counter;
@@ -119,10 +118,10 @@ public final class TrafficCounter implements AutoCloseable {
   @Override
   public void close() {
     executor.execute(() -> {
-      Now unused = count();
+      var _ = count();
       write();
     });
     executor.shutdown();
-    boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
+    var _ = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }
 }

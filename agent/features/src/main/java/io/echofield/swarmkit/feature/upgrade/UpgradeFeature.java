@@ -147,7 +147,7 @@ final class UpgradeFeature implements Feature, OrderCommands {
   @Override
   public void stop() {
     report.stop();
-    boolean unused = publisher.stop();
+    var _ = publisher.stop();
     announceDowngrade();
   }
 }

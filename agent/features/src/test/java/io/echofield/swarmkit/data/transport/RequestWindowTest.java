@@ -111,7 +111,7 @@ class RequestWindowTest {
   void filesFillTheLineButNotItsQueue(long bytesPerSecond, long roundTripMillis, int count) {
     Line line = new Line(bytesPerSecond, Long.MAX_VALUE);
     for (int i = 0; i < count; i++) {
-      Source unused = new Source(line, roundTripMillis);
+      var _ = new Source(line, roundTripMillis);
     }
     run();
     assertThat(bytesPerSecond()).isGreaterThan(0.8 * bytesPerSecond);
@@ -124,7 +124,7 @@ class RequestWindowTest {
   void partsStayLargeBehindARateLimit(int messages, int readers, double share) {
     Line broker = new Line(12_500_000, messages);
     for (int i = 0; i < readers; i++) {
-      Source unused = new Source(broker, 30, new RequestWindow.Limit());
+      var _ = new Source(broker, 30, new RequestWindow.Limit());
     }
     run();
     assertThat(bytesPerSecond()).isGreaterThan(share * messages * TransferMessage.PART_BYTES_MAX);

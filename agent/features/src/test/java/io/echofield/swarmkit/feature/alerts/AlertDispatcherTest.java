@@ -150,7 +150,7 @@ class AlertDispatcherTest {
   void afterTwentyMessagesInAnHourTheRestBecomesASummary() throws Exception {
     for (int i = 1; i <= 30; i++) {
       pass(Duration.ofSeconds(20));
-      var unused = dispatcher.send(PHONE, alert("alarm " + i), "", FAR);
+      var _ = dispatcher.send(PHONE, alert("alarm " + i), "", FAR);
       dispatcher.deliver(action -> false);
     }
     assertThat(arrived)
@@ -201,7 +201,7 @@ class AlertDispatcherTest {
   void afterAWeekWithoutDeliveryOneSummaryReplacesTheQueuedNotices() throws Exception {
     closed.add("phone");
     for (int i = 1; i <= 3; i++) {
-      var unused = dispatcher.send(PHONE, alert("alarm " + i), "", FAR);
+      var _ = dispatcher.send(PHONE, alert("alarm " + i), "", FAR);
     }
     pass(Duration.ofDays(8));
     closed.clear();
@@ -235,7 +235,7 @@ class AlertDispatcherTest {
   @Test
   void onlyTheNodeCanReadQueuedNotices() throws Exception {
     closed.add("phone");
-    var unused = dispatcher.send(PHONE, alert("a"), "", FAR);
+    var _ = dispatcher.send(PHONE, alert("a"), "", FAR);
     assertThat(
             PosixFilePermissions.toString(
                 Files.getPosixFilePermissions(folder.resolve("waiting.json"))))
@@ -252,7 +252,7 @@ class AlertDispatcherTest {
   @Test
   void theRowsShowQueuedNoticesAndTheReason() throws Exception {
     closed.add("phone");
-    var unused = dispatcher.send(PHONE, alert("a"), "", FAR);
+    var _ = dispatcher.send(PHONE, alert("a"), "", FAR);
     assertThat(dispatcher.rows().get(0))
         .containsEntry("to", "phone")
         .containsEntry("waiting", 1L)

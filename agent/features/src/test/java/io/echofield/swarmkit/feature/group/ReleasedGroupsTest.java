@@ -71,7 +71,7 @@ class ReleasedGroupsTest {
   void aPlanIsWrittenAsBeforeAndItsHeadLast() {
     List<Command.RecordTask> written = new ArrayList<>();
 
-    TaskId unused =
+    var _ =
         PLAN.write(
             Optional.of("r1"),
             task -> {

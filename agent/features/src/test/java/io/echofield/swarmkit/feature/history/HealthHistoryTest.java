@@ -273,7 +273,7 @@ class HealthHistoryTest {
     List<Sample> samples = samples(new HealthHistory(there));
     assertThat(samples.stream().filter(each -> each.firstCycle() == each.lastCycle()).count())
         .isBetween((long) HealthHistory.BUFFERED_CYCLES_MAX, 1_020L);
-    assertThat(samples.get(samples.size() - 1).lastCycle()).isEqualTo(3_020);
+    assertThat(samples.getLast().lastCycle()).isEqualTo(3_020);
   }
 
   @Test

@@ -220,8 +220,7 @@ class HistorySliceTest {
         !missing.isEmpty();
         missing = copy.missing(TEN_MINUTES, WEEK)) {
       HistorySlice excerpt =
-          HistorySlice.of(
-              history, TEN_MINUTES, missing.get(missing.size() - 1), NOW, ownClock, bytesMax);
+          HistorySlice.of(history, TEN_MINUTES, missing.getLast(), NOW, ownClock, bytesMax);
       assertThat(excerpt.isValid()).isTrue();
       assertThat(excerpt.samples().size() <= 1 || excerpt.summaries().size() <= bytesMax).isTrue();
       bytes += excerpt.summaries().size();

@@ -174,7 +174,7 @@ class YearTest {
     for (List<Window> missing = copy.missing(resolution, period);
         !missing.isEmpty();
         missing = copy.missing(resolution, period)) {
-      Window gap = missing.get(missing.size() - 1);
+      Window gap = missing.getLast();
       long from =
           gap.from() - (resolution == Resolution.HOUR ? HistoryCopy.GROWING_HOUR_MILLIS : 0);
       HistorySlice slice =

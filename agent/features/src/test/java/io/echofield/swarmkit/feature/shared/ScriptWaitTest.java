@@ -51,7 +51,7 @@ class ScriptWaitTest {
     look(true);
     assertThat(waits(5, SHARED)).isFalse();
 
-    List<ScriptWait.Order> unused = wait.beginPoll(true);
+    var _ = wait.beginPoll(true);
     assertThat(waits(5, SHARED)).as("newer settings are being applied").isTrue();
   }
 

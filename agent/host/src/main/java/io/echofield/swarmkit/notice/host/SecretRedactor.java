@@ -42,7 +42,9 @@ final class SecretRedactor {
   /** The strings to redact, longest first, because one may contain another. */
   private final Set<String> secrets =
       new TreeSet<>(
-          Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+          Comparator.comparingInt(String::length)
+              .reversed()
+              .thenComparing(Comparator.naturalOrder()));
 
   /**
    * @param extraSecrets other secrets, such as headers

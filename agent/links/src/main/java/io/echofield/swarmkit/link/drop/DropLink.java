@@ -188,7 +188,7 @@ public final class DropLink extends RecordingLink {
   @Override
   public void erase(Channel channel, int slot) {
     if (channel.retained()) {
-      boolean unused = pending.offer(new RetainedSlot(channel, slot), Bytes.EMPTY);
+      var _ = pending.offer(new RetainedSlot(channel, slot), Bytes.EMPTY);
     } else {
       eraseRequested.set(true);
     }
@@ -228,7 +228,7 @@ public final class DropLink extends RecordingLink {
    */
   @Override
   public void suspend() {
-    boolean unused = offer(new Outgoing(Channel.HEALTH, 0, hello.will()));
+    var _ = offer(new Outgoing(Channel.HEALTH, 0, hello.will()));
   }
 
   private void run() throws InterruptedException {

@@ -166,7 +166,7 @@ final class Callers {
   /** Schedules a response to the caller's pending long poll if frames are queued. */
   void wake(Caller caller) {
     if (caller.tryScheduleResponse()) {
-      var unused =
+      var _ =
           scheduler.schedule(() -> answerIfDue(caller), BATCH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }

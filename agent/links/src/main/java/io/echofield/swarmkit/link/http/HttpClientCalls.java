@@ -267,7 +267,7 @@ final class HttpClientCalls {
             .handle((response, failure) -> {
               meter.onCallEnd(failure == null);
               if (failure != null) {
-                boolean unused = responseFuture.cancel(true);
+                var _ = responseFuture.cancel(true);
                 throw new CompletionException(toCallException(failure, status.get()));
               }
               headNanos.set(System.nanoTime() - headNanos.get());
@@ -302,7 +302,7 @@ final class HttpClientCalls {
     }
 
     void cancel() {
-      boolean unused = responseFuture.cancel(true);
+      var _ = responseFuture.cancel(true);
     }
   }
 

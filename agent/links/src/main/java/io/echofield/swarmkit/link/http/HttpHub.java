@@ -333,7 +333,7 @@ public final class HttpHub extends RecordingLink {
    * requested again.
    */
   private void routePacket(NodeId from, NodeId to, Bytes packet) {
-    boolean unused =
+    var _ =
         to.equals(node)
             ? deliver(new HttpFrame(Channel.FEED, 0, false, Optional.of(from), packet))
             : callers.sendPacket(from, to, packet);

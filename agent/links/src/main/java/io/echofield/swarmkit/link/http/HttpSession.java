@@ -158,7 +158,7 @@ final class HttpSession {
     long firstMillis = requestChallenge();
     link.speed.classify(firstMillis, this::probe, LinkThread.monoMillis());
     if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_ANSWER_MILLIS) {
-      long unused = probe(); // Measure again, because the link may have become fast.
+      var _ = probe(); // Measure again, because the link may have become fast.
     }
     link.lineMode.begin(link.speed.isSlow());
     if (link.lineMode.isSlow()) {
@@ -260,7 +260,7 @@ final class HttpSession {
   }
 
   private PendingCall wakeAtEnd(PendingCall pendingCall) {
-    var unused = pendingCall.answer().whenComplete((answer, failure) -> link.thread.wake());
+    var _ = pendingCall.answer().whenComplete((answer, failure) -> link.thread.wake());
     return pendingCall;
   }
 

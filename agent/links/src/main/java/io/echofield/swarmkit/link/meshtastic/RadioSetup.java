@@ -102,7 +102,7 @@ record RadioSetup(
       throws RadioFault, InterruptedException {
     if (!radio.isManaged()) {
       Admin change = Admin.newBuilder().setSetPlace(place).build();
-      int unused =
+      var _ =
           client.send(Packet.newBuilder().setTo(radio.number()), ADMIN_PORT, change.toByteString());
       for (int attempt = 0; attempt < VERIFY_ATTEMPTS; attempt++) {
         client.thread.pause(VERIFY_DELAY_MILLIS);

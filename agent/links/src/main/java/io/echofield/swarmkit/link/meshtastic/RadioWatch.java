@@ -53,7 +53,7 @@ final class RadioWatch {
             setup.radioChannel().dutyPercent(),
             link.airtimePercent());
     this.lastMemberPacketMono = nowMono;
-    boolean unused = recordLoad(load);
+    var _ = recordLoad(load);
   }
 
   /** Applies the radio's per-minute load report. Returns whether the send rate changed. */

@@ -116,7 +116,7 @@ final class SerialPort {
     List<ProcessHandle> cats = shell.descendants().toList();
     try {
       shell.getOutputStream().close();
-      boolean unused = shell.waitFor(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = shell.waitFor(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (IOException e) {
       // The shell has already exited.
     } catch (InterruptedException e) {

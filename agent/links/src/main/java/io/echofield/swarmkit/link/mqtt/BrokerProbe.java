@@ -133,7 +133,7 @@ public final class BrokerProbe {
     } catch (ConnectException e) {
       if (!session.connection().isOpen()) {
         // Wait for the disconnect reason, which Paho reports last.
-        int unused = session.listener().awaitReasonCode(0);
+        var _ = session.listener().awaitReasonCode(0);
       }
       if (atLimit || session.listener().closedAtLimit) {
         add("rate limit", MqttFault.ofRateLimit("refuses messages", negotiator.parties()));
@@ -343,7 +343,7 @@ public final class BrokerProbe {
       throws ConnectException, InterruptedException {
     session.listener().inbox.clear();
     session.listener().unmatched.clear();
-    List<Integer> unused = subscribe(List.of(filter));
+    var _ = subscribe(List.of(filter));
     return session.listener().awaitMessage(topic, payload(65), true);
   }
 
@@ -442,7 +442,7 @@ public final class BrokerProbe {
     public void onMessage(String topic, byte[] payload, boolean retained) {
       // Keep only test messages, because those of a busy swarm would fill the queue.
       Bytes bytes = Bytes.copyOf(payload);
-      boolean unused = isTest(bytes) && inbox.offer(new Message(topic, bytes, retained));
+      var _ = isTest(bytes) && inbox.offer(new Message(topic, bytes, retained));
     }
 
     @Override

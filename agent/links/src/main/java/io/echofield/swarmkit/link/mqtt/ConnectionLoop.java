@@ -125,7 +125,7 @@ final class ConnectionLoop<L extends BrokerConnection.Listener> {
         long pause =
             Backoff.delayMillis(
                 failures, times.backoffBaseMillis(), times.backoffCapMillis(), random.nextDouble());
-        boolean unused = closing.await(pause, TimeUnit.MILLISECONDS);
+        var _ = closing.await(pause, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // only the end of the process interrupts this thread

@@ -195,7 +195,7 @@ public final class DurableSubscriber implements AutoCloseable {
     loop.negotiator().recordSuccess();
     setFailure(Optional.empty());
     while (!loop.isClosed() && accepted.listener().endReason.isEmpty()) {
-      boolean unused = wakeUps.tryAcquire(MqttLink.STABLE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = wakeUps.tryAcquire(MqttLink.STABLE_MILLIS, TimeUnit.MILLISECONDS);
       loop.logIfStable();
     }
     return accepted.listener().endReason.orElse("closed");
@@ -204,7 +204,7 @@ public final class DurableSubscriber implements AutoCloseable {
   /** Waits for the session's queue, so that {@link RetainedRepeats} knows what it contains. */
   private void awaitQueued(Inbox inbox) throws InterruptedException {
     for (int i = 0; i < QUIET_WAITS_MAX && !loop.isClosed(); i++) {
-      boolean unused = wakeUps.tryAcquire(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = wakeUps.tryAcquire(QUIET_MILLIS, TimeUnit.MILLISECONDS);
       if (!inbox.active.getAndSet(false)) {
         return;
       }

@@ -63,7 +63,7 @@ final class IdleLimit {
 
   /** Returns the longest idle time that a new connection may try. */
   private long longestMillis(long monoMillis) {
-    return monoMillis < limitedUntilMillis ? millis() : steps.get(steps.size() - 1);
+    return monoMillis < limitedUntilMillis ? millis() : steps.getLast();
   }
 
   /**

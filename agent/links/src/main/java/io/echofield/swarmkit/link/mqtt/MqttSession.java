@@ -155,7 +155,7 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private MqttFault rateLimitFaultOr(MqttFault fault) throws InterruptedException {
     if (!connection.isOpen() && !link.thread.isStopping()) {
-      boolean unused = lossReported.await(REASON_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      var _ = lossReported.await(REASON_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
     return closedAtLimit.orElse(fault);
   }
@@ -175,15 +175,14 @@ final class MqttSession implements BrokerConnection.Listener {
         disposableFilters.add(new Filter(ownHead, false, false));
         // Subscribe to these last, because a provider may limit the number of subscriptions.
         for (List<Filter> filters : link.peerBeacons.exactSubscriptions(link.node().node())) {
-          Optional<MqttFault> unused = handleSuback(filters, connection.subscribe(filters));
+          var _ = handleSuback(filters, connection.subscribe(filters));
           disposableFilters.addAll(filters);
         }
       }
       onDemandFilters = link.onDemandFilters();
       if (!onDemandFilters.isEmpty()) {
         dropDisposableFiltersIf(onDemandFilters.size() > TailFilter.FILTERS_MAX);
-        Optional<MqttFault> unused =
-            handleSuback(onDemandFilters, connection.subscribe(onDemandFilters));
+        var _ = handleSuback(onDemandFilters, connection.subscribe(onDemandFilters));
       }
       return Optional.empty();
     } catch (ConnectException e) {
@@ -229,7 +228,7 @@ final class MqttSession implements BrokerConnection.Listener {
         connection.unsubscribe(ended);
       }
       if (!added.isEmpty()) {
-        Optional<MqttFault> unused = handleSuback(added, connection.subscribe(added));
+        var _ = handleSuback(added, connection.subscribe(added));
       }
     } catch (ConnectException e) {
       loss = new Loss(NO_RESPONSE_CODE, String.valueOf(e.getMessage()));

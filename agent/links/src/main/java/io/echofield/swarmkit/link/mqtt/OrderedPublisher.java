@@ -116,7 +116,7 @@ public final class OrderedPublisher implements AutoCloseable {
    * Returns why there is no connection; empty if there is one. Waits briefly for the first attempt.
    */
   public Optional<String> failure() throws InterruptedException {
-    boolean unused = attempted.await(FIRST_CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    var _ = attempted.await(FIRST_CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     attempted.countDown();
     return failure;
   }

@@ -115,7 +115,7 @@ public final class SideConnection implements AutoCloseable {
     try {
       return subscribeAndPublish(accepted);
     } finally {
-      boolean unused = accepted.listener().gate.close();
+      var _ = accepted.listener().gate.close();
     }
   }
 

@@ -37,7 +37,7 @@ record Attachment(Network network, int index, String carrierChanges) {
         KernelFiles.readAll(Path.of("/sys/class/net", own.device(), "carrier_changes"));
     return own.addresses().stream()
         .filter(one -> Network.needsNoZone(one.address()))
-        .min(Comparator.comparing(one -> one.address().getAddress().length))
+        .min(Comparator.comparingInt(one -> one.address().getAddress().length))
         .map(one -> new Network(one.address(), one.prefixBits()))
         .map(network -> new Attachment(network, own.index(), changes));
   }

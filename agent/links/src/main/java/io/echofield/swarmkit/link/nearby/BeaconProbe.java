@@ -114,7 +114,7 @@ public final class BeaconProbe {
 
   private static byte[] connectPacket() throws IOException {
     String clientId = "probe-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-    int keepAliveSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(2 * LISTEN_MILLIS_MAX);
+    int keepAliveSeconds = (int) (2 * LISTEN_MILLIS_MAX / 1_000);
     return ProbePackets.connect(clientId, Optional.empty(), keepAliveSeconds);
   }
 

@@ -43,7 +43,7 @@ class FrameFileTest {
   void aTornFileGivesTheIntactFramesBeforeTheTear() {
     byte[] file = FrameFile.encode(FRAMES);
     List<Integer> ends = new ArrayList<>(List.of(FrameFile.MAGIC_BYTES));
-    FRAMES.forEach(frame -> ends.add(ends.get(ends.size() - 1) + frame.fileBytes()));
+    FRAMES.forEach(frame -> ends.add(ends.getLast() + frame.fileBytes()));
     for (int length = 0; length < file.length; length++) {
       Content content = FrameFile.decode(Arrays.copyOf(file, length));
       int at = length;

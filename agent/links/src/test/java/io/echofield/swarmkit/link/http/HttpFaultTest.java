@@ -75,7 +75,7 @@ class HttpFaultTest {
         .as("only the server itself answers over TLS")
         .contains("redirects");
     IOException foreign = new SSLHandshakeException("no");
-    Throwable unused = foreign.initCause(new CertificateException("No name matching hq found"));
+    var _ = foreign.initCause(new CertificateException("No name matching hq found"));
     assertThat(HttpFault.ofCall(foreign, HUB, "").advice()).contains("asks for a login");
   }
 

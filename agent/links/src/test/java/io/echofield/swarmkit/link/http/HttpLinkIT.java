@@ -79,7 +79,7 @@ class HttpLinkIT extends HttpEnds {
     await(SOON).until(() -> hub.events.received().size() == 1);
     first.link.stop(0);
 
-    boolean unused = hub.link.offer(out(Channel.TAIL, 15, "missed"));
+    var _ = hub.link.offer(out(Channel.TAIL, 15, "missed"));
     End again = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     await(SOON).until(() -> texts(again.events, Channel.TAIL).contains("missed"));
     assertThat(texts(again.events, Channel.TAIL)).containsExactly("missed");

@@ -64,7 +64,7 @@ class BrokersAsTheyAreIT {
     End awaitUp() {
       await(SOON)
           .until(() -> {
-            boolean unused = link.offer(new Outgoing(Channel.BEACON, 0, utf8("beacon")));
+            var _ = link.offer(new Outgoing(Channel.BEACON, 0, utf8("beacon")));
             return link.status().state() == State.UP;
           });
       return this;
@@ -117,7 +117,7 @@ class BrokersAsTheyAreIT {
       assertThat(a.link.limits().frameBytesMax()).isEqualTo(49_152);
       await(SOON)
           .until(() -> {
-            boolean unused = a.send(Math.min(40_000, a.link.limits().frameBytesMax()));
+            var _ = a.send(Math.min(40_000, a.link.limits().frameBytesMax()));
             return a.link.limits().frameBytesMax() < 20_000;
           });
       End b = new End("node-b", settings(broker.port())).awaitUp();
@@ -295,7 +295,7 @@ class BrokersAsTheyAreIT {
             () -> {
               while (!door.isClosed()) {
                 try (Socket client = door.accept()) {
-                  int unused = client.getInputStream().read(new byte[1_024]);
+                  var _ = client.getInputStream().read(new byte[1_024]);
                   client.getOutputStream().write(answer);
                 } catch (IOException e) {
                   // closed

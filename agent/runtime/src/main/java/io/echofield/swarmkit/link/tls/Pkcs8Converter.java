@@ -32,7 +32,7 @@ final class Pkcs8Converter {
   static byte[] toPkcs8(byte[] key, byte[] publicKey) {
     ByteBuffer in = ByteBuffer.wrap(publicKey);
     in.get();
-    int unused = readLength(in);
+    var _ = readLength(in);
     int begin = in.position();
     in.get();
     int algorithm = readLength(in);

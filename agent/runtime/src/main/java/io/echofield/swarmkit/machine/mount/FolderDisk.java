@@ -91,7 +91,7 @@ public final class FolderDisk {
     Optional<Mount> mount = mounts.mountOf(real);
     if (mount.filter(Mount::automatic).isPresent()) {
       // Accessing the folder triggers the automount.
-      boolean unused = Files.exists(real.resolve("."));
+      var _ = Files.exists(real.resolve("."));
       mount = MountTable.current(proc).mountOf(real);
       if (mount.filter(Mount::automatic).isPresent()) {
         return Optional.of(new MissingDisk(mount.get().point(), false));

@@ -171,7 +171,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
     if (!words.contains(NEXT_HOP)) {
       removeOption(words, "dev");
     }
-    return words;
+    return List.copyOf(words);
   }
 
   private static void removeOption(List<String> words, String key) {

@@ -56,9 +56,9 @@ public final class OwnNetworks {
 
   private static final Comparator<RankedNetwork> BEST_FIRST =
       Comparator.comparing(RankedNetwork::kind)
-          .thenComparing(RankedNetwork::metric)
+          .thenComparingLong(RankedNetwork::metric)
           .thenComparing(ranked -> !hasAddress(ranked.network()))
-          .thenComparing(ranked -> ranked.network().index());
+          .thenComparingInt(ranked -> ranked.network().index());
 
   private final Path root;
   private final List<RankedNetwork> rankedNetworks;

@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -215,7 +214,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Registers a connection. Closes it and returns false if the proxy was cut meanwhile. */
   private synchronized boolean register(ServerSocket accepting, Socket client, Socket upstream) {
-    if (listener != accepting) {
+    if (!accepting.equals(listener)) {
       Sockets.close(client);
       Sockets.close(upstream);
       return false;
@@ -257,7 +256,7 @@ public final class TcpProxy implements AutoCloseable {
     if (delayMillis == 0) {
       work.run();
     } else {
-      Future<?> unused = line.schedule(work, delayMillis, TimeUnit.MILLISECONDS);
+      var _ = line.schedule(work, delayMillis, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -64,7 +64,7 @@ public final class ProcessTable {
       // Without /proc no process is known.
       return List.of();
     }
-    return pids;
+    return List.copyOf(pids);
   }
 
   /**
@@ -212,7 +212,7 @@ public final class ProcessTable {
       for (Path file : folders.filter(path -> path.endsWith("cgroup.procs")).sorted().toList()) {
         Files.readAllLines(file).forEach(line -> pids.add(Long.valueOf(line.strip())));
       }
-      return pids;
+      return List.copyOf(pids);
     } catch (IOException | UncheckedIOException e) {
       // The control group disappears when its last process exits.
       return List.of();

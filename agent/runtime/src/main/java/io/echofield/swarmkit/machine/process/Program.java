@@ -192,7 +192,7 @@ public final class Program {
    * user.
    */
   public static void checkInterpreter(Path program) throws IOException {
-    Optional<Interpreter> unused = Interpreter.of(program);
+    var _ = Interpreter.of(program);
   }
 
   /**
@@ -317,6 +317,7 @@ public final class Program {
     return runChecked(command, input, options, deadlineNanos);
   }
 
+  @SuppressWarnings("InterruptedInCatchBlock") // StoppedException reports the interrupt.
   private static Result runChecked(
       List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {

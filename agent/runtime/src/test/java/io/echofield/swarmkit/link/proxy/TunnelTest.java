@@ -119,7 +119,7 @@ class TunnelTest {
         answer[random.nextInt(answer.length)] = (byte) random.nextInt();
       }
       try {
-        Answering unused = open(random.nextBoolean() ? "any" : "socks5://any", "hq", answer);
+        var _ = open(random.nextBoolean() ? "any" : "socks5://any", "hq", answer);
       } catch (IOException e) {
         assertThat(e).isInstanceOf(ProxyException.class);
       }

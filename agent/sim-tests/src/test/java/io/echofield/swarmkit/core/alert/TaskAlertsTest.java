@@ -79,7 +79,7 @@ class TaskAlertsTest extends WatchedSwarm {
   void theAlertOfAStoppedRollStandsForItsFailedTasksIfItIsSent() {
     watch.setReportsRollStops(true);
     TaskKey group = group();
-    TaskKey unused = fails(group, mast);
+    var _ = fails(group, mast);
     record("", new Command.AddNote(group, "stopped 1: it failed on mast"));
     run(10);
     assertThat(told).isEmpty();

@@ -250,7 +250,7 @@ class FiledTasksLawsTest {
         return all;
       }
       page.forEach(place -> all.add(place.task()));
-      after = Optional.of(page.get(page.size() - 1));
+      after = Optional.of(page.getLast());
     }
   }
 

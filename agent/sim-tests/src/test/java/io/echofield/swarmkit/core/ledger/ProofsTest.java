@@ -192,7 +192,7 @@ class ProofsTest {
     for (Entry entry : run) {
       chain = swarm.hash().chain(chain, entry.id());
     }
-    return headSig(key, log, run.get(run.size() - 1).seq(), chain);
+    return headSig(key, log, run.getLast().seq(), chain);
   }
 
   private HeadSig headSig(ToyKeys key, LogId of, long seq, Bytes chain) {

@@ -47,7 +47,7 @@ class TaskIndexLawsTest {
     List<TaskSortKey> page = page(ledger, filter, Optional.empty(), max);
     while (!page.isEmpty()) {
       page.forEach(place -> all.add(place.task()));
-      String next = page.get(page.size() - 1).toString();
+      String next = page.getLast().toString();
       page = page(ledger, filter, TaskSortKey.parse(next), max);
     }
     return all;

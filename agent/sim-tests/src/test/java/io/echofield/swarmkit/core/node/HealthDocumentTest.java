@@ -64,7 +64,7 @@ class HealthDocumentTest {
   @Test
   void amongFiveNodesTheLedgerHashWaitsForTheNextRenewal() {
     for (int i = 0; i < 4; i++) {
-      VirtualNode unused = swarm.node("other-" + i, cell);
+      var _ = swarm.node("other-" + i, cell);
     }
     begin();
     long before = documents();

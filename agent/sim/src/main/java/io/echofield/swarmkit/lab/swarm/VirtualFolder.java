@@ -69,7 +69,7 @@ final class VirtualFolder {
     committedBatches.clear();
     committedBatches.addAll(backup);
     while (records.size() > backup.size()) {
-      records.remove(records.size() - 1);
+      records.removeLast();
     }
   }
 

@@ -42,7 +42,7 @@ public final class TestFolders {
 
   public static Path last(Path folder, String suffix) throws IOException {
     List<Path> found = Disk.real().list(folder, suffix);
-    return found.get(found.size() - 1);
+    return found.getLast();
   }
 
   public static void flip(Path file, long at, int bit) throws IOException {

@@ -12,7 +12,7 @@ public final class Browser {
       return;
     }
     try {
-      Process unused =
+      var _ =
           new ProcessBuilder("xdg-open", link)
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)

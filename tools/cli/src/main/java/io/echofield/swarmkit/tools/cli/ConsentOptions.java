@@ -51,7 +51,7 @@ public final class ConsentOptions {
    * @throws Failure if an option is invalid
    */
   public void check() {
-    ConsentFile.Content unused = toContent();
+    var _ = toContent();
   }
 
   /** Returns the consent and labels that these options name. */

@@ -54,10 +54,10 @@ public final class Prompt {
     Thread restore = new Thread(() -> Stty.runOnInput(saved.get()), "restore-terminal");
     Runtime.getRuntime().addShutdownHook(restore);
     try {
-      Optional<String> unused = Stty.runOnInput("-echo", "echonl");
+      var _ = Stty.runOnInput("-echo", "echonl");
       return readLine(globals, question);
     } finally {
-      Optional<String> unused = Stty.runOnInput(saved.get());
+      var _ = Stty.runOnInput(saved.get());
       Runtime.getRuntime().removeShutdownHook(restore);
     }
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * Runs {@code stty} on this process's terminal.
  *
- * <p>Java 17 cannot query or change a terminal, and a native library would cost more than this
- * program, which starts in about 2 ms.
+ * <p>Java's API cannot change a terminal's mode, and calling the C library would cost more than
+ * this program, which starts in about 2 ms.
  */
 public final class Stty {
   private static final File TERMINAL = new File("/dev/tty");

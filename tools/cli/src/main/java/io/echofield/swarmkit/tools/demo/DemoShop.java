@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -42,7 +41,7 @@ final class DemoShop implements AutoCloseable {
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start()
         .waitFor();
-    Future<?> unused =
+    var _ =
         shop.orderTimer.scheduleWithFixedDelay(
             shop::placeOrder, 0, ORDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return shop;

@@ -182,7 +182,7 @@ final class DemoStory {
   }
 
   private static DemoSnapshot last(List<DemoSnapshot> snapshots) {
-    return snapshots.get(snapshots.size() - 1);
+    return snapshots.getLast();
   }
 
   /** Like {@link #await}, but also returns if the data is held up, as on a nearly full disk. */
@@ -395,7 +395,7 @@ final class DemoStory {
 
   /** Adds a detail to the latest sentence. */
   private void addDetail(String text) {
-    report.story.get(report.story.size() - 1).details().add(text);
+    report.story.getLast().details().add(text);
     screen.narrate(columns -> Paragraph.fit(List.of("    " + text), new Colours(false, columns)));
   }
 

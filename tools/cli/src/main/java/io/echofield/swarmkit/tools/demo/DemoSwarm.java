@@ -120,7 +120,7 @@ final class DemoSwarm implements AutoCloseable {
 
   /** Returns the node that has the {@link #station}, and is disconnected during the demo. */
   DemoNode last() {
-    return nodes.get(nodes.size() - 1);
+    return nodes.getLast();
   }
 
   /**

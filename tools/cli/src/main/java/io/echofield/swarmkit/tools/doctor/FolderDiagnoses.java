@@ -84,7 +84,7 @@ public final class FolderDiagnoses {
     diagnoses.add(checkFolder(folder));
     diagnoses.add(checkDisk(folder));
     diagnoses.add(checkKeys(new NodeFolders(folder)));
-    return diagnoses;
+    return List.copyOf(diagnoses);
   }
 
   private static Diagnosis checkFolder(Path folder) {

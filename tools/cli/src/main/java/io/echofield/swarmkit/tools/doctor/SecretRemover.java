@@ -72,7 +72,7 @@ public final class SecretRemover {
     add(found, TOKEN, folder.resolve("http.token"));
     List<String> secrets = new ArrayList<>(found);
     // Replace longer secrets first: they may contain shorter ones.
-    secrets.sort(Comparator.comparing(String::length).reversed());
+    secrets.sort(Comparator.comparingInt(String::length).reversed());
     return new SecretRemover(secrets);
   }
 

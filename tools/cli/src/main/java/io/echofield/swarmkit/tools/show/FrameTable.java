@@ -115,7 +115,7 @@ public final class FrameTable {
   /** Shortens the widest column first, so that a long name does not shorten the others. */
   private static void shorten(List<Integer> shown, int[] widths, int width) {
     while (width(shown, widths) > width) {
-      int widest = shown.stream().max(Comparator.comparing(i -> widths[i])).orElseThrow();
+      int widest = shown.stream().max(Comparator.comparingInt(i -> widths[i])).orElseThrow();
       if (widths[widest] <= COLUMN_WIDTH_MIN) {
         return;
       }

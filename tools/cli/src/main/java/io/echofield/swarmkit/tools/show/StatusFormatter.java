@@ -57,7 +57,7 @@ public final class StatusFormatter {
     List<String> lines =
         new ArrayList<>(
             StateSymbols.fleetSymbols(overview.nodes(), colours, columns, SYMBOL_LINES_MAX));
-    String last = lines.get(lines.size() - 1) + "  " + sentence;
+    String last = lines.getLast() + "  " + sentence;
     if (Colours.width(last) <= columns) {
       lines.set(lines.size() - 1, last);
     } else {

@@ -587,7 +587,7 @@ public final class SwarmFormatter {
       String[] parts = command.split("#", 2);
       lines.add(("  %-" + width + "s   %s").formatted(parts[0], parts[1]));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String quoted(String title) {

@@ -55,8 +55,8 @@ final class SmallTerminal {
     show(text);
     List<String> seen = new ArrayList<>();
     lines.subList(top, lines.size()).forEach(line -> seen.add(line.toString().stripTrailing()));
-    while (!seen.isEmpty() && seen.get(seen.size() - 1).isEmpty()) {
-      seen.remove(seen.size() - 1);
+    while (!seen.isEmpty() && seen.getLast().isEmpty()) {
+      seen.removeLast();
     }
     return seen;
   }

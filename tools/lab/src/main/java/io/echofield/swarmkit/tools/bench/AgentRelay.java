@@ -88,7 +88,7 @@ final class AgentRelay implements MessageRelay {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    try (FileChannel file = FileChannel.open(files.get(files.size() - 1))) {
+    try (FileChannel file = FileChannel.open(files.getLast())) {
       ByteBuffer tail = ByteBuffer.allocate(TAIL_BYTES);
       file.read(tail, Math.max(0, file.size() - TAIL_BYTES));
       return ROW.matcher(StandardCharsets.UTF_8.decode(tail.flip()))

@@ -16,18 +16,6 @@ import java.util.function.Predicate;
  * thread-safe.
  */
 final class BridgeRelay implements MessageRelay {
-  private static final String CONFIG =
-      """
-      user %s
-      persistence true
-      persistence_location %s/
-      autosave_interval %s
-      connection base
-      address 127.0.0.1:%s
-      cleansession false
-      restart_timeout 1
-      topic sensors/# out 1
-      """;
 
   private final Path home;
   private final int autosaveSeconds;
@@ -62,7 +50,7 @@ final class BridgeRelay implements MessageRelay {
   public void awaitArrival(Predicate<PlainMqtt.Message> condition) throws IOException {
     do {
       arrivals.add(reader.next());
-    } while (!condition.test(arrivals.get(arrivals.size() - 1)));
+    } while (!condition.test(arrivals.getLast()));
   }
 
   @Override
@@ -75,7 +63,18 @@ final class BridgeRelay implements MessageRelay {
         FieldBroker.mosquitto(
             home,
             port,
-            CONFIG.formatted(System.getProperty("user.name"), home, autosaveSeconds, proxy.port()));
+            """
+            user %s
+            persistence true
+            persistence_location %s/
+            autosave_interval %s
+            connection base
+            address 127.0.0.1:%s
+            cleansession false
+            restart_timeout 1
+            topic sensors/# out 1
+            """
+                .formatted(System.getProperty("user.name"), home, autosaveSeconds, proxy.port()));
   }
 
   @Override

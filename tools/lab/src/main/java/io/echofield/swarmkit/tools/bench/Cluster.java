@@ -115,7 +115,7 @@ final class Cluster implements Benchmark {
     try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")));
         ClusterAgents agents = new ClusterAgents(folder)) {
       agents.start(build, names, cluster);
-      double unused = agents.orderAll(() -> {}); // A first order loads and compiles the code.
+      var _ = agents.orderAll(() -> {}); // A first order loads and compiles the code.
       Thread.sleep(Math.max(afterMillis, 1_000L * Math.min(seconds, SHORT_SECONDS_MAX)));
       boolean unusedEqual = agents.awaitConvergence();
       long bytes = cluster.clientBytes();

@@ -44,6 +44,6 @@ final class ClusterChild {
             .with(AgentFlags.Flag.CONFIG, config.toString())
             .with(AgentFlags.Flag.LINK, link);
     Settings settings = new SettingsLoader(here).load(flags).orElseThrow();
-    Agent unused = Agent.start(settings, RunningAgents.of(here), Optional.empty());
+    var _ = Agent.start(settings, RunningAgents.of(here), Optional.empty());
   }
 }

@@ -99,7 +99,7 @@ final class CollectRun {
   private Measurement await(Metric metric, Wait.Condition condition)
       throws IOException, InterruptedException {
     while (!condition.isMet()) {
-      Collector.CpuTime unused = collector.sampleCpu();
+      var _ = collector.sampleCpu();
       long nextCutMillis = FileTransfer.CUT_EVERY_MILLIS / 2 + cuts * FileTransfer.CUT_EVERY_MILLIS;
       if (elapsedMillis() > AgentPair.WAIT_MILLIS_MAX) {
         throw new IOException("timed out waiting " + metric.name());

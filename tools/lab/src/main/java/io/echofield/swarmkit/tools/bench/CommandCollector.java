@@ -43,7 +43,7 @@ final class CommandCollector implements Collector {
     pair = new AgentPair(swarm, 0);
     try {
       // Once a task is done, both agents have finished starting.
-      double unused = pair.taskSeconds();
+      var _ = pair.taskSeconds();
     } catch (IOException | InterruptedException e) {
       close();
       throw e;
@@ -86,7 +86,7 @@ final class CommandCollector implements Collector {
   @Override
   public void finish() throws IOException, InterruptedException {
     try {
-      String unused = command.get();
+      var _ = command.get();
     } catch (ExecutionException e) {
       throw new IOException(e.getCause().getMessage(), e.getCause());
     }

@@ -70,8 +70,7 @@ final class CommandCost implements Benchmark {
         MonitAgent monit = MonitAgent.startWithSocket(folder, HEALTH_SECONDS);
         started.add(monit);
         trials.add(
-            new Trial(
-                "status", MonitAgent.PROGRAM, unused -> measure(monit.status(), monit, runs)));
+            new Trial("status", MonitAgent.PROGRAM, _ -> measure(monit.status(), monit, runs)));
       }
       for (Build build : Build.all()) {
         Path home = Files.createTempDirectory(folder, "node");
@@ -82,9 +81,9 @@ final class CommandCost implements Benchmark {
         node.addNotifyTasks(NODE, IntStream.range(0, TASKS).mapToObj(i -> "task " + i).toList());
         for (String line : COMMANDS) {
           RepeatedCommand command = swarm.command(List.of(line.split(" ")));
-          trials.add(new Trial(line, build.side(), unused -> measure(command, node, runs)));
+          trials.add(new Trial(line, build.side(), _ -> measure(command, node, runs)));
         }
-        trials.add(new Trial("the node", build.side(), unused -> sizes(build, home, node)));
+        trials.add(new Trial("the node", build.side(), _ -> sizes(build, home, node)));
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
       started.forEach(MeasuredProgram::close);

@@ -115,7 +115,7 @@ final class Correctness implements Benchmark {
     return new Trial(
         workload,
         side,
-        unused -> {
+        _ -> {
           long lost = 0;
           for (int run = 0; run < runs; run++) {
             lost += loses.test(seed.getAndIncrement()) ? 1 : 0;

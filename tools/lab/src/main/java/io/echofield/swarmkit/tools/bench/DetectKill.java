@@ -61,7 +61,7 @@ final class DetectKill implements Benchmark {
                   new Trial(
                       workload,
                       side,
-                      unused -> measureDetection(fleet, names, workload.equals(SILENCED)))));
+                      _ -> measureDetection(fleet, names, workload.equals(SILENCED)))));
     }
     Series silenced = new Series(SILENCED, Trial.OURS, DETECTION_TIME);
     List<BenchTarget> targets = new ArrayList<>();
@@ -79,7 +79,7 @@ final class DetectKill implements Benchmark {
   private static List<Measurement> measureDetection(
       Fleet fleet, List<String> names, boolean silently) throws IOException, InterruptedException {
     List<String> others = names.subList(0, names.size() - 1);
-    String lost = names.get(names.size() - 1);
+    String lost = names.getLast();
     long start = System.nanoTime();
     if (silently) {
       fleet.silence(lost);

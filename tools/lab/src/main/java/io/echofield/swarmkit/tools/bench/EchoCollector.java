@@ -32,7 +32,7 @@ final class EchoCollector implements Collector {
     pair = new AgentPair(swarm, 0);
     try {
       // Once a task is done, both agents have finished starting.
-      double unused = pair.taskSeconds();
+      var _ = pair.taskSeconds();
     } catch (IOException | InterruptedException e) {
       close();
       throw e;

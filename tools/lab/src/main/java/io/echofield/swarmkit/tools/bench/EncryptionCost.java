@@ -68,8 +68,8 @@ final class EncryptionCost implements Benchmark {
     List<Trial> trials = new ArrayList<>();
     for (int entries : List.of(1, TASKS)) {
       String workload = entries == 1 ? "a frame with one task" : "a frame with 100 tasks";
-      trials.add(new Trial(workload, Trial.OURS, unused -> measureFrame(entries, true)));
-      trials.add(new Trial(workload, PLAIN, unused -> measureFrame(entries, false)));
+      trials.add(new Trial(workload, Trial.OURS, _ -> measureFrame(entries, true)));
+      trials.add(new Trial(workload, PLAIN, _ -> measureFrame(entries, false)));
     }
     LINKS.forEach((workload, limits) -> {
       AtomicLong seed = new AtomicLong();
@@ -78,12 +78,12 @@ final class EncryptionCost implements Benchmark {
           new Trial(
               workload,
               Trial.OURS,
-              unused -> measureTasks(startSwarm(seed.incrementAndGet(), limits, true))));
+              _ -> measureTasks(startSwarm(seed.incrementAndGet(), limits, true))));
       trials.add(
           new Trial(
               workload,
               PLAIN,
-              unused -> measureTasks(startSwarm(plainSeed.incrementAndGet(), limits, false))));
+              _ -> measureTasks(startSwarm(plainSeed.incrementAndGet(), limits, false))));
     });
     return new Plan(1, trials, List.of(), Map.of());
   }

@@ -98,8 +98,7 @@ final class FileTransfer implements Benchmark {
       long rate = values.get(MEGABITS) * 1_000_000 / 8;
       for (Build build : Build.all()) {
         TutorialSwarm swarm = swarm(folder.resolve("swarm-" + trials.size()), build);
-        trials.add(
-            new Trial(FAST_LINK, build.side(), unused -> measureFastLink(swarm, file, rate)));
+        trials.add(new Trial(FAST_LINK, build.side(), _ -> measureFastLink(swarm, file, rate)));
         if (build.side().equals(Build.EARLIER)) {
           Stream.of(SENDER_CPU, RECEIVER_CPU).map(FileTransfer::target).forEach(targets::add);
         }
@@ -157,7 +156,7 @@ final class FileTransfer implements Benchmark {
     Files.deleteIfExists(swarm.filesFolder(AgentPair.VAN).resolve(file.getFileName()));
     try (AgentPair pair = new AgentPair(swarm, rate)) {
       // Once a task is done, both agents have finished starting.
-      double unused = pair.taskSeconds();
+      var _ = pair.taskSeconds();
       Map<Metric, Long> before = cpuNanos(pair);
       long start = System.nanoTime();
       swarm.runCommand(
@@ -262,7 +261,7 @@ final class FileTransfer implements Benchmark {
       return TaskDelay.measure(
           pair,
           () -> {
-            String unused = put(pair, file);
+            var _ = put(pair, file);
           },
           pair.proxy()::bytesFromTarget);
     }
@@ -302,7 +301,7 @@ final class FileTransfer implements Benchmark {
           new ArrayList<>(speed(files, pair.filesFolder(), start, pair.proxy()));
       Collections.sort(delays);
       all.add(new Measurement(TaskDelay.DELAY, delays.get(delays.size() / 2)));
-      all.add(new Measurement(TaskDelay.WORST_DELAY, delays.get(delays.size() - 1)));
+      all.add(new Measurement(TaskDelay.WORST_DELAY, delays.getLast()));
       all.add(new Measurement(DESCRIPTORS, descriptorsMax - idle));
       return all;
     }

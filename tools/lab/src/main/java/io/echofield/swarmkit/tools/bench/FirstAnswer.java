@@ -54,7 +54,7 @@ final class FirstAnswer implements Benchmark {
     for (String call : CALLS) {
       for (boolean kill : List.of(false, true)) {
         String workload = call + (kill ? " after kill -9" : " after a stop");
-        trials.add(new Trial(workload, Trial.OURS, unused -> start(tasks, call, kill)));
+        trials.add(new Trial(workload, Trial.OURS, _ -> start(tasks, call, kill)));
         targets.add(BenchTarget.absolute(1, new Series(workload, Trial.OURS, ANSWER)));
       }
     }

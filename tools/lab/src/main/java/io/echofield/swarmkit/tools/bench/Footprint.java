@@ -170,7 +170,7 @@ final class Footprint implements Benchmark {
       try {
         CountedDisk disk = CountedDisk.of(measuredFolder, folder);
         cleanups.push(disk::close);
-        CountedDisk.Writes unused = disk.writes();
+        var _ = disk.writes();
         return List.of(
             new DailyRate(DISK_BYTES, () -> disk.writes().bytes(), 1e6),
             new DailyRate(FLUSHES, () -> disk.writes().flushes(), 1));
@@ -294,7 +294,7 @@ final class Footprint implements Benchmark {
     for (Side side : sides) {
       int index = trials.size();
       Trial.Work work =
-          unused -> {
+          _ -> {
             if (index == 0) {
               round.clear();
               round.addAll(measure(sides, seconds));

@@ -190,7 +190,7 @@ final class ForgettingLedger implements Benchmark {
           FieldNode base = swarm.start(BASE, broker.linkFlags(broker.port()))) {
         base.call("status", Map.of());
         results.add(new Measurement(START, base.cpuNanos() / GIGA));
-        FieldNode.Tasks unused = base.tasks();
+        var _ = base.tasks();
         base.heapBytes().ifPresent(heap -> results.add(new Measurement(HEAP, heap / MEGA)));
         try (FieldNode joiner = swarm.start(JOINER, broker, proxy)) {
           await(

@@ -77,12 +77,12 @@ final class HeadsReconcile implements Benchmark {
             new Trial(
                 PARTITIONED,
                 Trial.OURS,
-                unused -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, false)),
+                _ -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, false)),
             vectors(PARTITIONED, logs),
             new Trial(
                 RESTORED,
                 Trial.OURS,
-                unused -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, true)),
+                _ -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, true)),
             vectors(RESTORED, logs));
     return new Plan(0, trials, targets, Map.of());
   }
@@ -94,7 +94,7 @@ final class HeadsReconcile implements Benchmark {
 
   private static Trial vectors(String workload, int logs) {
     return new Trial(
-        workload, VECTORS, unused -> List.of(new Measurement(BYTES, (double) VECTOR_BYTES * logs)));
+        workload, VECTORS, _ -> List.of(new Measurement(BYTES, (double) VECTOR_BYTES * logs)));
   }
 
   static List<Measurement> run(

@@ -105,12 +105,12 @@ final class HealRounds implements Benchmark {
           new Trial(
               ONE_BRIDGE + loss,
               Trial.OURS,
-              unused -> run(seed.incrementAndGet(), nodes, cell, entriesPerHalf, lossy)));
+              _ -> run(seed.incrementAndGet(), nodes, cell, entriesPerHalf, lossy)));
       trials.add(
           new Trial(
               FULLY_CONNECTED + loss,
               Trial.OURS,
-              unused -> run(seed.incrementAndGet(), nodes, nodes, entriesPerHalf, lossy)));
+              _ -> run(seed.incrementAndGet(), nodes, nodes, entriesPerHalf, lossy)));
     }
     return new Plan(0, trials, targets, Map.of());
   }

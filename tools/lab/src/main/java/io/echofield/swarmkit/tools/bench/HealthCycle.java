@@ -64,7 +64,7 @@ final class HealthCycle implements Benchmark {
           FieldSwarm.create(Files.createTempDirectory(folder, "swarm"), List.of("a"));
       FieldNode node = swarm.withBuild(build).start("a", List.of("--health-interval", "1s"));
       helpers.add(node);
-      trials.add(new Trial(WORKLOAD, build.side(), unused -> measure(node, cycles)));
+      trials.add(new Trial(WORKLOAD, build.side(), _ -> measure(node, cycles)));
     }
     Series ours = new Series(WORKLOAD, Trial.OURS, CPU);
     List<BenchTarget> targets = new ArrayList<>(List.of(BenchTarget.absolute(GOAL_MILLIS, ours)));
@@ -72,7 +72,7 @@ final class HealthCycle implements Benchmark {
     if (withMonit) {
       MonitAgent monit = MonitAgent.start(folder, 1);
       helpers.add(monit);
-      trials.add(new Trial(WORKLOAD, MonitAgent.PROGRAM, unused -> measure(monit, cycles)));
+      trials.add(new Trial(WORKLOAD, MonitAgent.PROGRAM, _ -> measure(monit, cycles)));
     }
     TimeUnit.SECONDS.sleep(WARM_CYCLES);
     return new Plan(

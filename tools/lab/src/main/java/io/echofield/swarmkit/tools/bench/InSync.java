@@ -73,17 +73,17 @@ final class InSync implements Benchmark {
             new Trial(
                 RADIO,
                 Trial.OURS,
-                unused ->
+                _ ->
                     run(
                         seed.incrementAndGet(),
                         LinkLimits.radio(RADIO_FRAME_BYTES, RADIO_BYTES_PER_SECOND),
                         entries,
                         HOUR_MILLIS)),
-            new Trial(RADIO, NEGENTROPY, unused -> negentropy(seed.incrementAndGet(), entries)),
+            new Trial(RADIO, NEGENTROPY, _ -> negentropy(seed.incrementAndGet(), entries)),
             new Trial(
                 LAN,
                 Trial.OURS,
-                unused -> run(seed.incrementAndGet(), SyncPair.LAN, entries, HOUR_MILLIS)));
+                _ -> run(seed.incrementAndGet(), SyncPair.LAN, entries, HOUR_MILLIS)));
     return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, reimplemented"));
   }
 

@@ -70,7 +70,7 @@ final class JoinTime implements Benchmark {
               new Trial(
                   WORKLOAD,
                   side,
-                  unused -> {
+                  _ -> {
                     String next = turns.remove(0);
                     turns.add(next);
                     return join(fleet, next, names);

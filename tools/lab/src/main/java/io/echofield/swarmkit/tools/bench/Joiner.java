@@ -137,7 +137,7 @@ final class Joiner implements Benchmark {
       try (FieldNode holder = swarm.start(HOLDER, broker, holderProxy)) {
         Wait.until("the holder's link is up", CONNECT_MILLIS_MAX, holder::linksUp);
         // This call waits until the task states are computed.
-        FieldNode.Tasks unused = holder.tasks();
+        var _ = holder.tasks();
         Thread.sleep(SETTLE_MILLIS);
         long retained = retainedBytes(broker);
         long start = System.nanoTime();

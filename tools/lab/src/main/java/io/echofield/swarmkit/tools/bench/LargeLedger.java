@@ -95,8 +95,7 @@ final class LargeLedger implements Benchmark {
       List<Trial> trials = new ArrayList<>();
       for (int tasks : sizes) {
         AgentStarter starter = new AgentStarter(swarm, nodeName(tasks), flags);
-        trials.add(
-            new Trial(workload(tasks), Trial.OURS, unused -> run(starter, values.get(SECONDS))));
+        trials.add(new Trial(workload(tasks), Trial.OURS, _ -> run(starter, values.get(SECONDS))));
       }
       List<BenchTarget> targets = new ArrayList<>();
       for (Metric metric : List.of(START, AFTER_KILL, WITHOUT_INDEX, STATUS, TASK, IDLE)) {
@@ -130,7 +129,7 @@ final class LargeLedger implements Benchmark {
     }
     Path store = new NodeFolders(swarm.dataDir(TEMPLATE_NODE)).store();
     FinishedTaskLoad load =
-        new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT_MEMBER), sizes.get(sizes.size() - 1));
+        new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT_MEMBER), sizes.getLast());
     for (int tasks : sizes) {
       load.growTo(tasks, store, link);
       Path copy = new NodeFolders(swarm.dataDir(nodeName(tasks))).store();
@@ -212,7 +211,7 @@ final class LargeLedger implements Benchmark {
     while (!node.call("overview", Map.of()).has("tasks") && System.nanoTime() < end) {
       TimeUnit.SECONDS.sleep(2);
     }
-    FieldNode.Tasks unused = node.tasks();
+    var _ = node.tasks();
   }
 
   private interface Call {

@@ -74,11 +74,11 @@ final class LedgerOpen implements Benchmark {
             BenchTarget.absolute(128, new Series(OPEN_AFTER_KILL, Trial.OURS, HEAP)));
     List<Trial> trials =
         List.of(
-            new Trial(FILL, Trial.OURS, unused -> fill(store, entries)),
-            new Trial(OPEN_AFTER_KILL, Trial.OURS, unused -> open(store, entries)),
-            new Trial(OPEN_AFTER_STOP, Trial.OURS, unused -> open(store, entries)),
-            new Trial(COMPACT, Trial.OURS, unused -> compact(store)),
-            new Trial(OPEN_AFTER_COMPACT, Trial.OURS, unused -> open(store, entries)));
+            new Trial(FILL, Trial.OURS, _ -> fill(store, entries)),
+            new Trial(OPEN_AFTER_KILL, Trial.OURS, _ -> open(store, entries)),
+            new Trial(OPEN_AFTER_STOP, Trial.OURS, _ -> open(store, entries)),
+            new Trial(COMPACT, Trial.OURS, _ -> compact(store)),
+            new Trial(OPEN_AFTER_COMPACT, Trial.OURS, _ -> open(store, entries)));
     return new Plan(0, trials, targets, Map.of());
   }
 

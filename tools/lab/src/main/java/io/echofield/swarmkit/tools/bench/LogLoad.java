@@ -66,7 +66,7 @@ final class LogLoad {
   List<Entry> removeRandom(List<Entry> entries, int count) {
     List<Entry> taken = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      Entry last = entries.remove(entries.size() - 1);
+      Entry last = entries.removeLast();
       int chosen = random.nextInt(entries.size() + 1);
       taken.add(chosen == entries.size() ? last : entries.set(chosen, last));
     }

@@ -74,18 +74,16 @@ final class MergeRate implements Benchmark {
     List<Trial> trials = new ArrayList<>();
     trials.add(
         new Trial(
-            MERGE,
-            Trial.OURS,
-            unused -> measureEchoField(plain, MergeRun.TRUSTING_VERIFIER, unsigned)));
+            MERGE, Trial.OURS, _ -> measureEchoField(plain, MergeRun.TRUSTING_VERIFIER, unsigned)));
     baselines
         .available()
-        .forEach((side, baseline) ->
-            trials.add(new Trial(MERGE, side, unused -> measureBaseline(baseline))));
+        .forEach(
+            (side, baseline) -> trials.add(new Trial(MERGE, side, _ -> measureBaseline(baseline))));
     trials.add(
         new Trial(
             WITH_SIGNATURES,
             Trial.OURS,
-            unused -> measureEchoField(signed, new Ed25519Verifier(), keys)));
+            _ -> measureEchoField(signed, new Ed25519Verifier(), keys)));
     return new Plan(
         WARM_UPS,
         trials,

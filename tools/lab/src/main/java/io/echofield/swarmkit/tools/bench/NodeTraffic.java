@@ -107,12 +107,12 @@ final class NodeTraffic implements Benchmark {
       String ordinary = agents + " agents";
       String metered = ordinary + ", metered link";
       List<Trial> trials = new ArrayList<>();
-      trials.add(new Trial(ordinary, build.side(), unused -> measureDefaultNodes()));
+      trials.add(new Trial(ordinary, build.side(), _ -> measureDefaultNodes()));
       if (withMetered) {
-        trials.add(new Trial(metered, Trial.OURS, unused -> meteredNodeResults()));
+        trials.add(new Trial(metered, Trial.OURS, _ -> meteredNodeResults()));
       }
       if (isCurrentBuild) {
-        trials.add(new Trial(metered, BASELINE, unused -> plainClientResults()));
+        trials.add(new Trial(metered, BASELINE, _ -> plainClientResults()));
       }
       return trials;
     }

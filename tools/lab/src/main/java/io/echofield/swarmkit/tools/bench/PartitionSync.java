@@ -105,12 +105,11 @@ final class PartitionSync implements Benchmark {
           new Trial(
               size.workload(),
               Trial.OURS,
-              unused -> run(seed.incrementAndGet(), tasks, size.changes())));
+              _ -> run(seed.incrementAndGet(), tasks, size.changes())));
       baselines
           .available()
           .forEach((side, baseline) ->
-              trials.add(
-                  new Trial(size.workload(), side, unused -> measureBaseline(baseline, size))));
+              trials.add(new Trial(size.workload(), side, _ -> measureBaseline(baseline, size))));
     }
     return new Plan(
         0, trials, targets, baselines.versions(), baselines.missing(), baselines.helpers());

@@ -89,9 +89,7 @@ final class RadioFrames implements Benchmark {
     for (int lost : List.of(10, 100)) {
       trials.add(
           new Trial(
-              workload(lost),
-              Trial.OURS,
-              unused -> run(seed.incrementAndGet(), tasks, lost, repeats)));
+              workload(lost), Trial.OURS, _ -> run(seed.incrementAndGet(), tasks, lost, repeats)));
     }
     return new Plan(0, trials, targets, Map.of());
   }

@@ -65,8 +65,7 @@ final class RadioIdle implements Benchmark {
         List.of(BenchTarget.absolute(10_000, new Series(WORKLOAD, Trial.OURS, BYTES)));
     return new Plan(
         0,
-        List.of(
-            new Trial(WORKLOAD, Trial.OURS, unused -> run(seed.incrementAndGet(), nodes, hours))),
+        List.of(new Trial(WORKLOAD, Trial.OURS, _ -> run(seed.incrementAndGet(), nodes, hours))),
         targets,
         Map.of());
   }

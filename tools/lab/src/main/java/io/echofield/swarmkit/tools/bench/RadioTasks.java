@@ -74,8 +74,7 @@ final class RadioTasks implements Benchmark {
     AtomicLong seed = new AtomicLong();
     return new Plan(
         0,
-        List.of(
-            new Trial(WORKLOAD, Trial.OURS, unused -> run(seed.incrementAndGet(), nodes, tasks))),
+        List.of(new Trial(WORKLOAD, Trial.OURS, _ -> run(seed.incrementAndGet(), nodes, tasks))),
         List.of(
             BenchTarget.absolute(
                 HOUR_MILLIS / MILLIS_PER_SECOND,

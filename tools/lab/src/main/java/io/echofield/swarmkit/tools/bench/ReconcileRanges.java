@@ -92,14 +92,10 @@ final class ReconcileRanges implements Benchmark {
     List<Trial> trials =
         List.of(
             new Trial(
-                SCATTERED,
-                Trial.OURS,
-                unused -> run(seed.incrementAndGet(), entries, different, true)),
+                SCATTERED, Trial.OURS, _ -> run(seed.incrementAndGet(), entries, different, true)),
             baselineTrial(SCATTERED, entries, different, true),
             new Trial(
-                RECENT,
-                Trial.OURS,
-                unused -> run(seed.incrementAndGet(), entries, different, false)),
+                RECENT, Trial.OURS, _ -> run(seed.incrementAndGet(), entries, different, false)),
             baselineTrial(RECENT, entries, different, false));
     return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, reimplemented"));
   }
@@ -119,7 +115,7 @@ final class ReconcileRanges implements Benchmark {
     return new Trial(
         workload,
         NEGENTROPY,
-        unused -> {
+        _ -> {
           EntryCodec codec = new SwarmParts().codec();
           Difference load =
               Difference.of(codec, seed.incrementAndGet(), entries, different, scattered);

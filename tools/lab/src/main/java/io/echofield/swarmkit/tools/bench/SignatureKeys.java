@@ -60,7 +60,7 @@ final class SignatureKeys implements Benchmark {
     for (int keys : SIZES) {
       List<String> arguments = List.of(Integer.toString(keys), Long.toString(values.get(CHECKS)));
       for (Build build : Build.all()) {
-        trials.add(new Trial(keys + " keys", build.side(), unused -> measure(build, arguments)));
+        trials.add(new Trial(keys + " keys", build.side(), _ -> measure(build, arguments)));
       }
     }
     List<BenchTarget> targets =

@@ -79,8 +79,7 @@ final class StateSize implements Benchmark {
                 new Trial(
                     STATE,
                     side,
-                    unused ->
-                        List.of(new Measurement(SIZE, baseline.run().doubleValue("bytes"))))));
+                    _ -> List.of(new Measurement(SIZE, baseline.run().doubleValue("bytes"))))));
     trials.add(bundleTrial(UNSIGNED, load, TaskLoad.fakeSigners(load.writers())));
     List<BenchTarget> targets = new ArrayList<>();
     if (baselines.has(Baselines.AUTOMERGE)) {
@@ -97,7 +96,7 @@ final class StateSize implements Benchmark {
     return new Trial(
         workload,
         Trial.OURS,
-        unused -> {
+        _ -> {
           byte[] bundle = bundle(entries, signers.get(0));
           requireIntact(bundle, entries);
           return List.of(new Measurement(SIZE, bundle.length));

@@ -95,11 +95,11 @@ final class Suppression implements Benchmark {
     return new Plan(
         0,
         List.of(
-            new Trial(WORKLOAD, Trial.OURS, unused -> run(seed.incrementAndGet(), nodes, repeats)),
+            new Trial(WORKLOAD, Trial.OURS, _ -> run(seed.incrementAndGet(), nodes, repeats)),
             new Trial(
                 WORKLOAD,
                 UNIFORM,
-                unused ->
+                _ ->
                     List.of(
                         new Measurement(
                             REPLIES, meanUniformReplies(seed.get(), nodes - 1, repeats))))),

@@ -76,7 +76,7 @@ final class TaskListCost implements Benchmark {
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>();
     LISTS.forEach((list, filter) -> {
-      trials.add(new Trial(list, Trial.OURS, unused -> list(node, filter)));
+      trials.add(new Trial(list, Trial.OURS, _ -> list(node, filter)));
       targets.add(BenchTarget.absolute(100, new Series(list, Trial.OURS, NODE)));
     });
     return new Plan(1, trials, targets, Map.of(), Map.of(), List.of(node));

@@ -134,7 +134,7 @@ final class TaskLoad {
 
   private static Task removeRandom(List<Task> tasks, SplittableRandom random) {
     int chosen = random.nextInt(tasks.size());
-    Task last = tasks.remove(tasks.size() - 1);
+    Task last = tasks.removeLast();
     return chosen == tasks.size() ? last : tasks.set(chosen, last);
   }
 

@@ -257,7 +257,7 @@ final class TrafficChild {
     if (metered) {
       report(METERED + ARRIVAL_SECONDS, measureArrival());
     }
-    String last = defaultNodes.get(defaultNodes.size() - 1);
+    String last = defaultNodes.getLast();
     report(NODE + RECONNECT_BYTES, measureReconnect(List.of(last)).get(last));
     // Both clients can be measured together, because the metered node receives nothing from the
     // quiet client.

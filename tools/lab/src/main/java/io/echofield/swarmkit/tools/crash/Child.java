@@ -93,7 +93,7 @@ final class Child implements AutoCloseable {
   /** Kills the child with SIGKILL. */
   void kill() {
     // Kill through the ProcessHandle, because Process would close the stream that is being read.
-    boolean unused = writer.orElse(process.toHandle()).destroyForcibly();
+    var _ = writer.orElse(process.toHandle()).destroyForcibly();
   }
 
   /**

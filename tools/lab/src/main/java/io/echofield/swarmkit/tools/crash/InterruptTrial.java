@@ -92,7 +92,7 @@ final class InterruptTrial {
           storeFolder);
     } finally {
       stopped = true;
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
       join(interrupter);
     }
   }

@@ -166,6 +166,7 @@ final class LostFile {
   }
 
   /** Applies the changes to a range of the file; {@code content} begins at {@code origin}. */
+  @SuppressWarnings("ReferenceEquality") // ZEROS is a marker.
   private static void replay(
       byte[] content, int origin, int at, int end, byte[] before, List<Change> changes) {
     copy(before, -origin, content, at - origin, end - origin);

@@ -46,7 +46,7 @@ final class SpaceTrial {
       // Another file takes the last space: reserved space remains usable, and nothing fails.
       SmallDisk.fill(rest);
       for (int i = 0; i < TRIES_WHEN_FULL; i++) {
-        boolean unused = commit(store);
+        var _ = commit(store);
       }
       compare(store, "on a full disk");
       Files.delete(rest);

@@ -70,7 +70,7 @@ final class SyscallExperiment implements Experiment {
       long last;
       try (Child child =
           Child.start(strace(call.name(), number), jvm, CrashWriter.class, node, seed)) {
-        boolean unused = child.awaitOpen();
+        var _ = child.awaitOpen();
         last = child.awaitEndWithin(BATCHES_MAX);
         trials
             .findings()

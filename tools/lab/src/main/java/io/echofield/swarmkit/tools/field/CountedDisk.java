@@ -90,7 +90,7 @@ public final class CountedDisk implements AutoCloseable {
   }
 
   private static void run(String... words) throws IOException, InterruptedException {
-    String unused = NetworkNamespace.run(List.of(words), "");
+    var _ = NetworkNamespace.run(List.of(words), "");
   }
 
   /** Unmounts the disk, even if files are open. */

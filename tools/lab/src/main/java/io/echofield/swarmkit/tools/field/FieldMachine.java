@@ -62,7 +62,7 @@ public final class FieldMachine implements AutoCloseable {
 
   /** Starts a program, which runs until this machine is closed. */
   public void start(List<String> command) throws IOException, InterruptedException {
-    FieldProcess unused = launch(inside(command));
+    var _ = launch(inside(command));
   }
 
   /** Runs a command, and returns its output. Throws if it fails. */
@@ -82,7 +82,7 @@ public final class FieldMachine implements AutoCloseable {
 
   /** Returns the RAM of the program that was started last, without its children. */
   public long residentBytes() throws IOException {
-    return processes.get(processes.size() - 1).residentBytes();
+    return processes.getLast().residentBytes();
   }
 
   @Override

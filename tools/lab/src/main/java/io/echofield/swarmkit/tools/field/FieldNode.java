@@ -162,7 +162,7 @@ public final class FieldNode implements MeasuredProgram {
    */
   public double statusSeconds() throws IOException {
     long start = System.nanoTime();
-    ApiAnswer unused = calls.call("status", Map.of());
+    var _ = calls.call("status", Map.of());
     process.checkRunning();
     return (System.nanoTime() - start) / 1e9;
   }

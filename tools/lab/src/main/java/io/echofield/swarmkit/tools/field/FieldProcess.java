@@ -99,7 +99,7 @@ final class FieldProcess implements AutoCloseable {
   /** Whether a program is installed: it runs with this argument and succeeds. */
   static boolean isInstalled(String program, String argument) throws InterruptedException {
     try {
-      String unused = NetworkNamespace.run(List.of(program, argument), "");
+      var _ = NetworkNamespace.run(List.of(program, argument), "");
       return true;
     } catch (IOException e) {
       return false;

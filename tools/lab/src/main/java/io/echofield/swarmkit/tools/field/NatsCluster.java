@@ -96,7 +96,7 @@ public final class NatsCluster implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(request.split(" ")));
     command.addAll(List.of("-addext", "subjectAltName=IP:" + String.join(",IP:", hosts(1))));
     command.addAll(List.of("-keyout", folder + "/hub.key", "-out", folder + "/hub.pem"));
-    String unused = NetworkNamespace.run(command, "");
+    var _ = NetworkNamespace.run(command, "");
     String password = UUID.randomUUID().toString();
     Files.writeString(folder.resolve("hub.password"), password);
     for (int server = 1; server <= SERVERS; server++) {

@@ -21,16 +21,6 @@ public final class Rsync implements AutoCloseable {
       Map.of(PROGRAM, "it is not installed; apt-get install rsync");
 
   private static final long START_MILLIS_MAX = 60_000;
-  private static final String CONFIGURATION =
-      """
-      use chroot = no
-      reverse lookup = no
-      log file = %s
-      %s
-      [files]
-      path = %s
-      read only = no
-      """;
 
   /** Runs rsync again after exit codes 5, 10 and 12, which mean that the connection has failed. */
   private static final String MOVE_SCRIPT =
@@ -65,7 +55,17 @@ public final class Rsync implements AutoCloseable {
     Path log = home.resolve("rsyncd.log");
     Path config = home.resolve("rsyncd.conf");
     Files.writeString(
-        config, CONFIGURATION.formatted(log, ThisUser.isRoot() ? "uid = 0\ngid = 0" : "", folder));
+        config,
+        """
+        use chroot = no
+        reverse lookup = no
+        log file = %s
+        %s
+        [files]
+        path = %s
+        read only = no
+        """
+            .formatted(log, ThisUser.isRoot() ? "uid = 0\ngid = 0" : "", folder));
     List<String> command =
         List.of(
             PROGRAM,
@@ -102,7 +102,7 @@ public final class Rsync implements AutoCloseable {
   /** Copies the files that match a pattern from a daemon, and waits for that. */
   public static void fetch(int port, String pattern, Path to)
       throws IOException, InterruptedException {
-    String unused =
+    var _ =
         NetworkNamespace.run(List.of(PROGRAM, "--fsync", address(port) + pattern, to + "/"), "");
   }
 

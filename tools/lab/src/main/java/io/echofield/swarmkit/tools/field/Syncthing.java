@@ -64,7 +64,7 @@ public final class Syncthing implements AutoCloseable {
 
   public static Device createDevice(Path home) throws IOException, InterruptedException {
     String option = "--home=" + home;
-    String unused =
+    var _ =
         NetworkNamespace.run(
             List.of(PROGRAM, "generate", option, "--no-default-folder", "--skip-port-probing"), "");
     return new Device(

@@ -37,7 +37,7 @@ record Chart(String name, List<Point> points, String colour) {
     long maximum = points.stream().mapToLong(Point::number).max().orElseThrow();
     long span = Math.max(1, last().millis());
     List<Ticks.Tick> yTicks = Ticks.ofNumbers(maximum);
-    long top = Math.max(1, yTicks.get(yTicks.size() - 1).value());
+    long top = Math.max(1, yTicks.getLast().value());
     String label =
         Texts.format(
             "%s: %,d at first, %,d at most, %,d in the end",
@@ -66,7 +66,7 @@ record Chart(String name, List<Point> points, String colour) {
   }
 
   private Point last() {
-    return points.get(points.size() - 1);
+    return points.getLast();
   }
 
   private static double x(long millis, long span) {

@@ -123,7 +123,7 @@ final class ClaimFleet {
     if (cell.limits().medium() == LinkLimits.Medium.LAN) {
       for (int i = random.nextInt(1, 3); i > 0; i--) {
         addLeaves(cell, 1);
-        leaves.get(leaves.size() - 1).metered = true;
+        leaves.getLast().metered = true;
       }
       descriptionParts.add("metered nodes");
     }

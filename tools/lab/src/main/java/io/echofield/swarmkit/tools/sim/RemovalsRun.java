@@ -84,7 +84,7 @@ public final class RemovalsRun {
     }
     List<VirtualNode> running = swarm.nodes().subList(0, options.nodes());
     running.forEach(VirtualNode::start);
-    VirtualNode lateMember = running.get(running.size() - 1);
+    VirtualNode lateMember = running.getLast();
     swarm.run(SETTLE_MILLIS);
     lateMember.leave();
     List<Cost> costs = new ArrayList<>();
@@ -100,7 +100,7 @@ public final class RemovalsRun {
     return new Result(
         lateMember.core().roster().itemCount(),
         costs.get(0),
-        costs.get(costs.size() - 1),
+        costs.getLast(),
         restart,
         caughtUp,
         converged);

@@ -39,7 +39,7 @@ class ChartTest {
     for (long most = 1; most < Long.MAX_VALUE / 20; most = most * 3 + 1) {
       List<Ticks.Tick> ticks = Ticks.ofNumbers(most);
       assertThat(ticks).hasSizeBetween(2, 8);
-      assertThat(ticks.get(ticks.size() - 1).value()).isGreaterThanOrEqualTo(most);
+      assertThat(ticks.getLast().value()).isGreaterThanOrEqualTo(most);
     }
   }
 

@@ -81,7 +81,7 @@ record LinkRetention(
         List<String> addresses = candidates.stream().map(LinkRetention::addressOf).toList();
         if (selected.stream().noneMatch(link -> addresses.contains(addressOf(link)))
             && candidates.stream().noneMatch(this::isReplaced)) {
-          String best = candidates.stream().min(Comparator.comparing(this::rank)).orElseThrow();
+          String best = candidates.stream().min(Comparator.comparingInt(this::rank)).orElseThrow();
           selected.add(withTariff(withName(best, inviter, stored), selected));
         }
       }

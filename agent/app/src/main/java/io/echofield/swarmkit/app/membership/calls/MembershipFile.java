@@ -21,7 +21,6 @@ import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.Consent;
-import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -66,7 +65,7 @@ public final class MembershipFile {
   Invited.Offline create(NodeId name) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
-    Ed25519Signer unused = node.authority().signer();
+    var _ = node.authority().signer();
     if (node.authority().findByName(name).isPresent()) {
       throw new IllegalArgumentException(
           "%s is already a member; remove it first: echofield swarm remove %s"
@@ -105,7 +104,7 @@ public final class MembershipFile {
   /** Answers {@code roster.read}: the next page of the roster, and none after the last. */
   public RosterPage readPage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
+    var _ = Preconditions.requireClosedSwarm(node);
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
     List<StoredEntry> page =
         NodeAnswers.await(
@@ -120,7 +119,7 @@ public final class MembershipFile {
     }
     return new RosterPage(
         Optional.of(RosterFile.text(page.stream().map(StoredEntry::entry).toList())),
-        Optional.of(page.get(page.size() - 1).arrival()));
+        Optional.of(page.getLast().arrival()));
   }
 
   /**
@@ -128,7 +127,7 @@ public final class MembershipFile {
    */
   public RosterCopy importPage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
+    var _ = Preconditions.requireClosedSwarm(node);
     EntryWire codec = new EntryWire(node.identity().hash());
     List<Entry> page =
         RosterFile.parse(MembershipText.SOURCE, arguments.text("page"), codec).stream()
@@ -161,8 +160,7 @@ public final class MembershipFile {
     MembershipText membership = MembershipText.parse(text);
     Settings configured = agent.configured();
     for (String link : links) {
-      LinkDraft unused =
-          StoredSettings.parseLink(link, Origin.flag("--link"), configured.dataDir());
+      var _ = StoredSettings.parseLink(link, Origin.flag("--link"), configured.dataDir());
     }
     AgentNode before = agent.node();
     boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
@@ -209,7 +207,7 @@ public final class MembershipFile {
             .withTopics(root, membership.cell())
             .withLinks(links);
     // Validate the settings now rather than at the next start.
-    Settings unused = newSettings.applyTo(configured);
+    var _ = newSettings.applyTo(configured);
     MovedTasks moved =
         SwarmMove.moveNode(
             agent,

@@ -45,6 +45,6 @@ public final class OwnerAdvice {
                   + "; only if you invited that machine after the backup, admit all machines for an hour, in which a stranger could read health",
               "echofield swarm recover FILE"));
     }
-    return suggestions;
+    return List.copyOf(suggestions);
   }
 }

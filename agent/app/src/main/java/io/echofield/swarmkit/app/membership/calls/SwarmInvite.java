@@ -61,7 +61,7 @@ public final class SwarmInvite {
       throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
-    Ed25519Signer unused = node.authority().signer();
+    var _ = node.authority().signer();
     if (!agent.isLive()) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -125,7 +125,7 @@ public final class SwarmInvite {
    */
   public InvitationsWithdrawn withdraw(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
+    var _ = Preconditions.requireClosedSwarm(node);
     Ed25519Signer unusedKey = node.authority().signer();
     long now = System.currentTimeMillis();
     Optional<String> selector = arguments.optionalText("which");

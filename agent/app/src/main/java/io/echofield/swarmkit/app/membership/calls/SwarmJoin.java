@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.jobs.StartHold;
 import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
@@ -159,7 +158,7 @@ public final class SwarmJoin {
             .withTopics(grant.topicRoot(), code.cell())
             .withLinks(links);
     // Validate the settings now rather than at the next start.
-    Settings unused = newSettings.applyTo(agent.configured());
+    var _ = newSettings.applyTo(agent.configured());
     List<TriedLink> linkStates = choice.report(links);
     Optional<MovedTasks> moved = Optional.empty();
     if (currentSwarm.isPresent()) {

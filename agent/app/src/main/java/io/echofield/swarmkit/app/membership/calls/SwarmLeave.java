@@ -8,7 +8,6 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
 import io.echofield.swarmkit.app.membership.answers.SwarmLeft;
-import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
@@ -35,7 +34,7 @@ public final class SwarmLeave {
   /** Moves the node to an open swarm. With {@code dry_run}, only describes the effect. */
   public SwarmLeft leave(Arguments arguments) throws AgentException, KeyException {
     AgentNode before = agent.node();
-    ClosedSwarm unused = Preconditions.requireClosedSwarm(before);
+    var _ = Preconditions.requireClosedSwarm(before);
     String name = before.settings().nodeId().text();
     FormerSwarm left = describeDeparture(before, arguments.flag("abandon")).orElseThrow();
     if (arguments.flag("dry_run")) {

@@ -34,7 +34,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.NaturalOrder;
-import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -176,7 +175,7 @@ public final class SwarmMembership {
     }
     // Rejecting the member's later entries would not stop a thief who has the authority key.
     boolean lost = member.hasAuthority() && !stolen;
-    Ed25519Signer unused = node.authority().signer();
+    var _ = node.authority().signer();
     if (lost && node.driver().query(n -> hasNoDataOn(n, member)).join()) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -226,7 +225,7 @@ public final class SwarmMembership {
     Preconditions.requireClosedSwarm(node);
     Member old = findMember(node, arguments.text("old"));
     NodeId name = Preconditions.parseNodeName(arguments.text("new"));
-    Ed25519Signer unused = node.authority().signer();
+    var _ = node.authority().signer();
     if (node.authority().findConflictingKey(name, old.author()).isPresent()) {
       throw new IllegalArgumentException(name + " is already a member; choose another name");
     }
@@ -247,7 +246,7 @@ public final class SwarmMembership {
       throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.requireClosedSwarm(node);
-    Ed25519Signer unused = node.authority().signer();
+    var _ = node.authority().signer();
     Member member = findMember(node, arguments.text("node"));
     node.authority().appointOperator(member);
     return new OperatorAppointed(

@@ -192,7 +192,7 @@ public final class SwarmMove {
         && wasInClosedSwarm(before)
         && Files.exists(nodeKey(newFolders))
         && hasBrokerKey(oldKeys)) {
-      BrokerCertificate unused = BrokerCertificate.loadOrCreate(newFolders.keys());
+      var _ = BrokerCertificate.loadOrCreate(newFolders.keys());
     }
   }
 

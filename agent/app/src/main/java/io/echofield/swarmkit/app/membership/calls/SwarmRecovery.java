@@ -232,7 +232,7 @@ public final class SwarmRecovery {
     StoredSettings newSettings =
         startsBroker ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
     // Validate the settings now rather than at the next start.
-    Settings unused = newSettings.applyTo(configured);
+    var _ = newSettings.applyTo(configured);
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
     return SwarmMove.moveNode(
         agent,
@@ -305,7 +305,7 @@ public final class SwarmRecovery {
     StoredSettings linked = StoredSettings.read(folders).withLinks(links);
     StoredSettings newSettings =
         startsBroker ? linked.withBroker(BrokerSetting.everywhere(port)) : linked;
-    Settings unused = newSettings.applyTo(agent.configured());
+    var _ = newSettings.applyTo(agent.configured());
     List<StoredLink> known =
         Stream.concat(newSettings.links().stream(), SharedLinksFeature.urls(node.driver()).stream())
             .map(StoredLink::new)

@@ -202,7 +202,7 @@ public final class Invitations {
         throw damagedFileError(file, i + 1, e);
       }
     }
-    return invitations;
+    return List.copyOf(invitations);
   }
 
   private void write(List<Invitation> invitations) throws KeyException {

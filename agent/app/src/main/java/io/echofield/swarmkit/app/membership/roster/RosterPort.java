@@ -5,11 +5,9 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -43,7 +41,7 @@ public interface RosterPort {
     return new RosterPort() {
       @Override
       public void importEntries(List<Entry> entries) {
-        CompletableFuture<Reply.Result> unused = driver.command(new Command.ImportEntries(entries));
+        var _ = driver.command(new Command.ImportEntries(entries));
       }
 
       @Override

@@ -136,7 +136,7 @@ public final class RosterResender {
 
   /** Queues a request or an answer; a full inbox drops it. Thread-safe. */
   public void onMessage(LinkName link, EnrolMessage message) {
-    boolean unused = inbox.offer(new ReceivedMessage(link, message));
+    var _ = inbox.offer(new ReceivedMessage(link, message));
   }
 
   /** Whether this node has recently requested the roster and is listening for the answer. */
@@ -243,7 +243,7 @@ public final class RosterResender {
       }
       if (!node.ledger().reader().contains(decoded.value().id())) {
         if (!node.roster().hasValidSignature(decoded.value())) {
-          boolean unused = verificationLimiter.tryAcquire(8, mono);
+          var _ = verificationLimiter.tryAcquire(8, mono);
           return;
         }
         newEntries.add(decoded.value());

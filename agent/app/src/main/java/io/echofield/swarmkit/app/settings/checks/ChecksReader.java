@@ -137,7 +137,7 @@ public final class ChecksReader {
   private static Limit limit(Section check, Limit defaults, Scale scale) {
     long degraded = readThreshold(check, "degraded", defaults.degradedMilli(), scale);
     long critical = readThreshold(check, "critical", defaults.criticalMilli(), scale);
-    if (Long.compare(critical, degraded) * scale.direction() < 0) {
+    if (Integer.signum(Long.compare(critical, degraded)) * scale.direction() < 0) {
       check.reportError(
           check.origin(),
           check.name("critical")

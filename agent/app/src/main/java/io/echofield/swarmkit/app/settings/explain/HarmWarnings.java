@@ -92,7 +92,7 @@ final class HarmWarnings {
         .findFirst()
         .flatMap(this::rebootLoopWarning)
         .ifPresent(lines::add);
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The actions of a rule that change something. */

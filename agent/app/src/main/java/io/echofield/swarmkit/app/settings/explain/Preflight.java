@@ -209,7 +209,7 @@ public final class Preflight {
   private static Optional<String> checkPasswordContent(Path file) {
     try {
       if (Files.isRegularFile(file) || Files.isDirectory(file)) {
-        String unused = PasswordFile.read(file);
+        var _ = PasswordFile.read(file);
       }
       return Optional.empty();
     } catch (IOException e) {

@@ -71,7 +71,7 @@ public final class SharedSchedules {
             new EffectiveSetting(schedule.text(), each.origin()));
       }
     }
-    return remarks;
+    return List.copyOf(remarks);
   }
 
   private Optional<String> refusal(ScheduledAction schedule, ScheduleCheck check) {

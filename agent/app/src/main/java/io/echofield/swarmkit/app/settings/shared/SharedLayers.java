@@ -170,7 +170,7 @@ public final class SharedLayers {
     List<String> order = local.chosen().keySet().stream().map(section).toList();
     Map<String, EffectiveSetting> grouped = new LinkedHashMap<>();
     all.keySet().stream()
-        .sorted(Comparator.comparing(key -> order.indexOf(section.apply(key))))
+        .sorted(Comparator.comparingInt(key -> order.indexOf(section.apply(key))))
         .forEach(key -> grouped.put(key, all.get(key)));
     return grouped;
   }
@@ -178,8 +178,7 @@ public final class SharedLayers {
   /** Returns the first machine-independent error in a shared configuration. */
   public static Optional<String> fault(SharedText text) {
     Faults faults = new Faults();
-    SharedReader.Result unused =
-        SharedReader.read(text.source(), text.yaml(), List.of(), ActionName::isLegal, faults);
+    var _ = SharedReader.read(text.source(), text.yaml(), List.of(), ActionName::isLegal, faults);
     return faults.inOrder().stream().findFirst().map(Fault::line);
   }
 

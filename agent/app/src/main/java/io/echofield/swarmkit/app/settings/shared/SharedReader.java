@@ -329,7 +329,7 @@ public final class SharedReader {
           List.of(shared).contains(key) ? Optional.empty() : notSharedReason(key);
       why.ifPresent(text -> {
         // Mark the key as read, so that it is not also reported as unknown.
-        Optional<Yaml.Entry> unused = section.entry(entry.key());
+        var _ = section.entry(entry.key());
         section.reportError(entry.at(), key + text);
       });
     }

@@ -163,7 +163,7 @@ class SwarmKeysTest {
     merge(one);
     SwarmKeys running = keys(base);
     merge(two);
-    boolean unused = running.updateFrom(book, 0);
+    var _ = running.updateFrom(book, 0);
     assertThat(running.currentSwarmKey())
         .isEqualTo(keys(base).currentSwarmKey())
         .isEqualTo(keys(van).currentSwarmKey());

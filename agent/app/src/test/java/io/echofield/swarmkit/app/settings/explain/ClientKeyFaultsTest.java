@@ -21,7 +21,7 @@ class ClientKeyFaultsTest {
     SettingsFixture machine = new SettingsFixture(folder);
     Path work = Files.createDirectories(machine.work);
     BrokerKeys van = BrokerKeys.generate(work, "van", "dns:van");
-    BrokerKeys unused = BrokerKeys.generate(work, "other", "dns:other");
+    var _ = BrokerKeys.generate(work, "other", "dns:other");
     String key = Files.readString(van.key());
     Files.writeString(work.resolve("both.pem"), key + Files.readString(van.certificate()));
     Files.writeString(work.resolve("locked.key"), key.replace("PRIVATE", "ENCRYPTED PRIVATE"));

@@ -13,30 +13,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules that are valid and do harm. */
 class HarmWarningsTest {
-  private static final String YAML =
-      """
-      health:
-        checks:
-          service: {web: "http://127.0.0.1:8080/", db: {name: postgresql}}
-          reach: {wan: 192.0.2.1}
-          disk: {video: /srv/video}
-          plugin: {clock: /usr/lib/nagios/plugins/check_dummy 0}
-      remediation:
-        limits: {%s}
-        rules: [%s]
-      """;
 
   @TempDir private Path folder;
 
   private List<List<String>> dangers(String limits, String... rules) {
-    String yaml = YAML.formatted(limits, String.join(", ", rules));
+    String yaml =
+        """
+        health:
+          checks:
+            service: {web: "http://127.0.0.1:8080/", db: {name: postgresql}}
+            reach: {wan: 192.0.2.1}
+            disk: {video: /srv/video}
+            plugin: {clock: /usr/lib/nagios/plugins/check_dummy 0}
+        remediation:
+          limits: {%s}
+          rules: [%s]
+        """
+            .formatted(limits, String.join(", ", rules));
     return new RuleSentences(new SettingsFixture(folder).settings(yaml))
         .rules().stream().map(RuleSentences.Explanation::dangers).toList();
   }
 
   private String danger(String rule) {
     List<String> dangers = dangers("", rule).get(0);
-    return dangers.isEmpty() ? "" : dangers.get(dangers.size() - 1);
+    return dangers.isEmpty() ? "" : dangers.getLast();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -16,15 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RuleEvaluationTest {
-  private static final String YAML =
-      """
-      health:
-        checks:
-          service: {web: running, db: running, mail: running}
-          reach: {wan: 192.0.2.1, wan_2: 192.0.2.2, vpn: 192.0.2.3}
-          plugin: {clock: /usr/lib/nagios/plugins/check_dummy 0}
-      remediation: {rules: [{when: %s, do: {notify: x}}]}
-      """;
 
   private static final Findings FOUND =
       new Findings(
@@ -66,7 +57,18 @@ class RuleEvaluationTest {
         "vpn down and web down | Not known now: there is no reading vpn_up."
       })
   void describesWhetherAndHowFarAConditionIsTrue(String when, String sentence) {
-    Settings settings = new SettingsFixture(folder).settings(YAML.formatted(when));
+    Settings settings =
+        new SettingsFixture(folder)
+            .settings(
+                """
+                health:
+                  checks:
+                    service: {web: running, db: running, mail: running}
+                    reach: {wan: 192.0.2.1, wan_2: 192.0.2.2, vpn: 192.0.2.3}
+                    plugin: {clock: /usr/lib/nagios/plugins/check_dummy 0}
+                remediation: {rules: [{when: %s, do: {notify: x}}]}
+                """
+                    .formatted(when));
     RuleEvaluation now =
         new RuleEvaluation(
             settings.checks().named(), FOUND, Map.of("clock", "failed: no such program"));

@@ -99,8 +99,13 @@ class RuleSentencesTest {
     "mem_pct >= 90, 5, false"
   })
   void cleaningThatEndsTooEarlyIsReported(String when, int until, boolean isTold) {
-    String rule = "{when: %s, do: {clean-directory: /srv/v, older_than: 3d, until: %d}}";
-    List<String> warnings = told(rule.formatted(when, until)).rules().get(0).warnings();
+
+    List<String> warnings =
+        told("{when: %s, do: {clean-directory: /srv/v, older_than: 3d, until: %s}}"
+                .formatted(when, until))
+            .rules()
+            .get(0)
+            .warnings();
     assertThat(warnings)
         .isEqualTo(
             isTold

@@ -97,7 +97,7 @@ class SharedLayersTest {
       })
   void refusesWithLineAndColumn(String line, int column) {
     Faults faults = new Faults();
-    SharedReader.Result unused =
+    var _ =
         SharedReader.check(
             "a.yaml",
             new SharedContent("\n" + line, new TreeMap<>()),
@@ -159,7 +159,7 @@ class SharedLayersTest {
     RemediationSetting merged =
         over(own, "remediation: {rules: [" + rule + "]}").settings().remediation();
 
-    String shared = merged.rules().get(merged.rules().size() - 1).name();
+    String shared = merged.rules().getLast().name();
     assertThat(merged.repairs().modes()).containsEntry(shared, RemedyMode.APPROVE);
   }
 

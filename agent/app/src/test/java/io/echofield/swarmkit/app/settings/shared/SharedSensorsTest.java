@@ -65,8 +65,7 @@ class SharedSensorsTest {
     Faults faults = new Faults();
     SharedContent content =
         new SharedContent(SHARED + "    service: {pump: {after: tank}}\n", new TreeMap<>());
-    SharedReader.Result unused =
-        SharedReader.check("a.yaml", content, List.of(), name -> true, false, faults);
+    var _ = SharedReader.check("a.yaml", content, List.of(), name -> true, false, faults);
     assertThat(faults.inOrder())
         .extracting(Fault::line)
         .satisfiesExactly(

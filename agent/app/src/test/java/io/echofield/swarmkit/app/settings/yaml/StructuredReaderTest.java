@@ -56,7 +56,7 @@ class StructuredReaderTest {
           {name: a}                         | farm.tanks: must be a list
           """)
   void namesWhatIsWrong(String yaml, String message) {
-    List<SourcedValue<Tank>> unused = read(yaml);
+    var _ = read(yaml);
 
     assertThat(faults.inOrder()).singleElement().asString().contains(message);
   }

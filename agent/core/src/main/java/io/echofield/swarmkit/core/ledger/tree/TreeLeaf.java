@@ -42,8 +42,9 @@ final class TreeLeaf extends TreeNode {
     int size = size();
     int offset = index * recordBytes;
     int end = size * recordBytes;
-    byte[] to = end == records.length ? new byte[(size + SPARE_RECORDS) * recordBytes] : records;
-    if (to != records) {
+    boolean isFull = end == records.length;
+    byte[] to = isFull ? new byte[(size + SPARE_RECORDS) * recordBytes] : records;
+    if (isFull) {
       System.arraycopy(records, 0, to, 0, offset);
     }
     System.arraycopy(records, offset, to, offset + recordBytes, end - offset);

@@ -383,7 +383,7 @@ public final class BacklogGate {
         || node.engine.claimLinks().stream().anyMatch(other -> forwardsBacklog(other, link))) {
       traits.add(Trait.FORWARDS_BACKLOG);
     }
-    return traits;
+    return List.copyOf(traits);
   }
 
   /** Whether this node passes an incomplete backlog from one link to another. */

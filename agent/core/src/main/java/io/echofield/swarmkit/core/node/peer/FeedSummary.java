@@ -224,7 +224,7 @@ public final class FeedSummary {
         due.add(new DueReport(peer, status, last == null ? Long.MIN_VALUE : last.atMono()));
       }
     }
-    due.sort(Comparator.comparing(DueReport::reportedMono));
+    due.sort(Comparator.comparingLong(DueReport::reportedMono));
     if (due.size() > feedState.reportsMax()) {
       engine.announcements().scheduleFeedBeacon(link, now.monoMillis());
     }
@@ -235,7 +235,7 @@ public final class FeedSummary {
           .put(each.peer().author(), new LastReport(each.status(), now.monoMillis()));
       reports.add(RelayedNodeMonitor.toRelayedReport(each.peer(), each.status().suspect(), now));
     }
-    return reports;
+    return List.copyOf(reports);
   }
 
   private boolean isDue(PeerStatus status, LastReport last, Now now) {

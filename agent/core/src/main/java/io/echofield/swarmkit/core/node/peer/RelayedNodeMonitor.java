@@ -292,7 +292,7 @@ public final class RelayedNodeMonitor {
         due.add(peer);
       }
     }
-    due.sort(Comparator.comparing(peer -> lastReportMono(audience, peer)));
+    due.sort(Comparator.comparingLong(peer -> lastReportMono(audience, peer)));
     List<Message.Beacon.RelayedReport> relayed = new ArrayList<>();
     for (Peer peer : due.subList(0, Math.min(audience.reportsMax(), due.size()))) {
       boolean suspect = isLost(link, peer, now);
@@ -305,7 +305,7 @@ public final class RelayedNodeMonitor {
       Peer marked = alwaysRelays(peer.author()) ? peer.withCarriedReport() : peer;
       relayed.add(toRelayedReport(marked, suspect, now));
     }
-    return relayed;
+    return List.copyOf(relayed);
   }
 
   /**

@@ -233,7 +233,7 @@ final class AnswerPlan implements MessageSender {
       } else {
         left = add(pending.findEntry(item).stream().toList(), left, chosen, nowMono);
         if (!link.limits.radio()) {
-          int unused = pending.take(item); // The entry is being sent now or is already in flight.
+          var _ = pending.take(item); // The entry is being sent now or is already in flight.
         }
       }
       if (left <= 0 || isSliceOver()) {
@@ -302,7 +302,7 @@ final class AnswerPlan implements MessageSender {
       List<StoredEntry> page =
           link.context.ledger().reader().log(range.log(), from, range.to(), PAGE_ENTRIES);
       boolean full = page.size() == PAGE_ENTRIES;
-      long last = full ? page.get(page.size() - 1).entry().seq() : range.to();
+      long last = full ? page.getLast().entry().seq() : range.to();
       // A full page may split forked entries that share a sequence number, so start the next page
       // at that number.
       long next = full && last > from ? last : last + 1;

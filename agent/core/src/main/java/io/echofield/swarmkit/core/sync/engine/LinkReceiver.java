@@ -114,7 +114,7 @@ public final class LinkReceiver {
       // A reader waits for a sign that peers are present before it starts a repair.
       link.beacon.scheduleNow(nowMono);
     }
-    boolean unused = onBeacon(sender, beacon, true, nowMono);
+    var _ = onBeacon(sender, beacon, true, nowMono);
     if (link.backlog.needsRelay(beacon)) {
       link.beacon.scheduleNow(nowMono);
     }

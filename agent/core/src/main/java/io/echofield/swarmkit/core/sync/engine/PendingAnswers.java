@@ -182,7 +182,7 @@ public final class PendingAnswers {
   private void removeRun(List<Entry> run) {
     LogId log = run.get(0).log();
     long from = run.get(0).seq();
-    long to = run.get(run.size() - 1).seq();
+    long to = run.getLast().seq();
     boolean wanted = ranges.stream().anyMatch(range -> overlaps(range, log, from, to));
     if (wanted) {
       remove(log, from, to);

@@ -255,8 +255,7 @@ final class WantedLogs {
     if (signatureDue && (needsForkSignature || target.signedSeq() > state.signedSeq())) {
       want.addSignature(state.log());
     }
-    long next =
-        gaps.isEmpty() ? scheduler.nextGapSeq(state.log()) : gaps.get(gaps.size() - 1).to() + 1;
+    long next = gaps.isEmpty() ? scheduler.nextGapSeq(state.log()) : gaps.getLast().to() + 1;
     boolean all = state.held().missing(next, target.maxSeq(), 1).isEmpty();
     if (all) {
       scheduler.markAllGapsRequested(state.log());

@@ -218,7 +218,7 @@ public final class TailRing {
 
   /** Returns the smallest segment that puts all of these entries into the tail. */
   private Segment smallestSegment(List<StoredEntry> entries, boolean maySplit) {
-    openSegmentEnd = entries.get(entries.size() - 1).arrival();
+    openSegmentEnd = entries.getLast().arrival();
     for (int i = 0; maySplit && i < smallSlotEnds.length; i++) {
       long larger =
           Math.max(
@@ -304,7 +304,7 @@ public final class TailRing {
    */
   private record SegmentContent(List<StoredEntry> entries, long to, boolean full) {
     long last() {
-      return entries.get(entries.size() - 1).arrival();
+      return entries.getLast().arrival();
     }
   }
 

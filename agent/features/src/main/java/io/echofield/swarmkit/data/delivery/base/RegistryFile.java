@@ -54,6 +54,6 @@ public final class RegistryFile implements AutoCloseable {
 
   @Override
   public void close() {
-    boolean unused = worker.stop();
+    var _ = worker.stop();
   }
 }

@@ -186,7 +186,7 @@ public final class SourceCargo implements Cargo {
   public void onDamaged(Parcel parcel) throws IOException {
     if (!parcel.isStatus()) {
       SourceKey key = host.keyOf(parcel);
-      boolean unused = callSink(sink -> sink.unload(key, parcel, Optional.empty()));
+      var _ = callSink(sink -> sink.unload(key, parcel, Optional.empty()));
     }
   }
 
@@ -194,7 +194,7 @@ public final class SourceCargo implements Cargo {
   public void onUnloadedAll(Parcel last) throws IOException {
     if (host.isBase(last.destination())) {
       SourceKey key = host.keyOf(last);
-      boolean unused =
+      var _ =
           callSink(sink -> {
             sink.onUnloadedAll(key);
             return true;

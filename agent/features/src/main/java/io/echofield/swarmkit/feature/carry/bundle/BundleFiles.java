@@ -111,7 +111,7 @@ public final class BundleFiles {
   private BundleVolume openVolume(List<Path> files, long total) throws IOException {
     HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
     return new BundleVolume(
-        files.get(files.size() - 1),
+        files.getLast(),
         author,
         new BundleManifest(author.signer().author(), now, total, files.size(), author.name()));
   }

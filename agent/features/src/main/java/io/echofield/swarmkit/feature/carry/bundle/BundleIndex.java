@@ -263,7 +263,7 @@ public final class BundleIndex {
    */
   void add(BundleFiles.WriteResult written, SeqRanges arrivals, Bytes heads, boolean encrypted)
       throws IOException {
-    Path last = written.files().get(written.files().size() - 1);
+    Path last = written.files().getLast();
     for (Path file : written.files()) {
       BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
       Matcher name = NAME.matcher(file.getFileName().toString());

@@ -88,7 +88,7 @@ public final class MediumFinder {
         mediumAt(point).ifPresent(below::add);
       }
     }
-    return below;
+    return List.copyOf(below);
   }
 
   private static boolean mayBeFolder(Path path) {
@@ -120,7 +120,7 @@ public final class MediumFinder {
     Optional<Object> device = device(real);
     Optional<MountTable.Mount> mount = MountTable.current(proc).mountOf(real);
     if (mount.filter(MountTable.Mount::automatic).isPresent()) {
-      boolean unused = Files.exists(real.resolve(FOLDER)); // Access triggers the automount.
+      var _ = Files.exists(real.resolve(FOLDER)); // Access triggers the automount.
       device = device(real);
       mount = MountTable.current(proc).mountOf(real).filter(now -> !now.automatic());
     }

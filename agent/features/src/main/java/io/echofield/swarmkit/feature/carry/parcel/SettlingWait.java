@@ -40,7 +40,7 @@ public final class SettlingWait {
   void begin(List<Shipment> shipments) {
     if (!hasBegun) {
       hasBegun = true;
-      boolean unused = ask(shipments);
+      var _ = ask(shipments);
     }
   }
 

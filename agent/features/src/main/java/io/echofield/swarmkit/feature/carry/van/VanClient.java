@@ -103,7 +103,7 @@ public final class VanClient implements Carrier, AutoCloseable {
 
   /** Queues an answer. Never blocks; a dropped answer is requested again. */
   void onAnswer(CarryNote note) {
-    boolean unused = answers.offer(note);
+    var _ = answers.offer(note);
   }
 
   /**
@@ -144,7 +144,7 @@ public final class VanClient implements Carrier, AutoCloseable {
 
   /** A van that repeated its parcels would cost thousands of requests and signature checks. */
   private static boolean follows(SignedParcel parcel, List<SignedParcel> listed) {
-    return listed.isEmpty() || parcel.id().compareTo(listed.get(listed.size() - 1).id()) > 0;
+    return listed.isEmpty() || parcel.id().compareTo(listed.getLast().id()) > 0;
   }
 
   @Override

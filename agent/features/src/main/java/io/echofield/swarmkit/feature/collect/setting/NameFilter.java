@@ -28,7 +28,7 @@ public final class NameFilter {
 
   static boolean isValidGlob(String glob) {
     try {
-      PathMatcher unused = matcher(glob);
+      var _ = matcher(glob);
       return !glob.isBlank()
           && !glob.contains("/")
           && glob.chars().filter(c -> c == '*').count() <= WILDCARDS_MAX;

@@ -133,7 +133,7 @@ public final class Offers implements AutoCloseable {
   void prepare(Transfer transfer, Consumer<Optional<Source>> onPrepared) throws IOException {
     Fetch fetch = fetches.get(transfer.key());
     if (fetch != null) {
-      Optional<Source> unused = resultIfDone(fetch);
+      var _ = resultIfDone(fetch);
     } else if (!transfer.isText() || textsBytes() < TEXTS_BYTES_MAX) {
       FutureTask<Source> task = new FutureTask<>(() -> prepareContent(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.transfer.tasks;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -64,7 +63,7 @@ final class TransferGate {
           && !later.file().equals(put.file())
           && node.client().query(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
         String reason = TransferTexts.replacedBy(later.key().brief());
-        ApiAnswer unused = node.client().command(new Command.CancelTask(put.key(), reason), "task");
+        var _ = node.client().command(new Command.CancelTask(put.key(), reason), "task");
       }
     }
   }

@@ -174,7 +174,7 @@ class SourceExchangeTest implements PieceTransport, ReportRuns {
   }
 
   private SourceReport lastReport() {
-    return sent.get(sent.size() - 1).getReport();
+    return sent.getLast().getReport();
   }
 
   @Override

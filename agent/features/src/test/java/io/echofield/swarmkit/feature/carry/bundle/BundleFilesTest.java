@@ -63,7 +63,7 @@ final class BundleFilesTest {
     List<Entry> taken = new ArrayList<>();
     for (Path file : written.files()) {
       assertThat(Files.size(file)).isLessThan(VOLUME_BYTES + 70_000L);
-      boolean last = file.equals(written.files().get(written.files().size() - 1));
+      boolean last = file.equals(written.files().getLast());
       taken.addAll(entriesOf(file, !last));
     }
     assertThat(taken)

@@ -38,7 +38,7 @@ class CarrierStopTest {
   @CsvSource({"true,false", "true,true", "false,false", "false,true"})
   void aParcelCostsTheSameAmongFourTimesAsMany(boolean isVan, boolean separate) throws IOException {
     // The first journey also pays for loading and compiling classes.
-    Map<String, Long> unused = journey(isVan, separate, PARCELS);
+    var _ = journey(isVan, separate, PARCELS);
     Map<String, Long> few = journey(isVan, separate, PARCELS);
     Map<String, Long> many = journey(isVan, separate, 4 * PARCELS);
 

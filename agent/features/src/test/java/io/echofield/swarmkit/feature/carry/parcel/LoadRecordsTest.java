@@ -58,7 +58,7 @@ class LoadRecordsTest {
 
   @Test
   void theCostOfAStopIsLinearInItsShipments() {
-    long unused = allocatedBytes(1);
+    var _ = allocatedBytes(1);
     long few = allocatedBytes(500);
     assertThat(allocatedBytes(2_000)).isLessThan(5 * few);
   }

@@ -47,6 +47,10 @@ class SettlingWaitTest {
 
   @Test
   void theDriveHasTheFileWhenTheWaitEnds() throws IOException {
+    loadOneFileAfterAWait();
+  }
+
+  private void loadOneFileAfterAWait() throws IOException {
     assertThat(waitsAt(0)).isTrue();
     ranges.add(RecordingCargo.text(1, 2_000));
     cargo.settling = Settling.NONE;
@@ -64,6 +68,10 @@ class SettlingWaitTest {
 
   @Test
   void aFullDriveDoesNotWait() throws IOException {
+    fillTheDriveWithoutAWait();
+  }
+
+  private void fillTheDriveWithoutAWait() throws IOException {
     drive.setLimit(1_000);
     ranges.add(RecordingCargo.text(1, 2_000));
     assertThat(waitsAt(0)).isFalse();
@@ -71,15 +79,19 @@ class SettlingWaitTest {
 
   @Test
   void aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive() throws IOException {
+    loadOneFileBesideALink();
+  }
+
+  private void loadOneFileBesideALink() throws IOException {
     station.near.add(base.author());
     cargo.continuous = true;
 
-    theDriveHasTheFileWhenTheWaitEnds();
+    loadOneFileAfterAWait();
   }
 
   @Test
   void aDriveThatStaysLeavesLaterFilesToTheLink() throws IOException {
-    aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive();
+    loadOneFileBesideALink();
     ranges.add(RecordingCargo.text(2, 2_000));
 
     assertThat(waitsAt(WAIT_MILLIS_MAX)).isFalse();
@@ -93,7 +105,7 @@ class SettlingWaitTest {
   @Test
   void aDriveStaysFullBesideALink() throws IOException {
     station.near.add(base.author());
-    aFullDriveDoesNotWait();
+    fillTheDriveWithoutAWait();
     nowMillis = 1_000;
 
     assertThat(stop.load().notFitting()).hasSize(1);
@@ -101,7 +113,7 @@ class SettlingWaitTest {
 
   @Test
   void whatALinkShouldDeliverIsNotShownAsCarried() throws IOException {
-    aLinkThatMayHaveBrokenUnnoticedKeepsNoFileOffTheDrive();
+    loadOneFileBesideALink();
 
     assertThat(station.depot().records().of(base.author(), "test/pictures")).isEmpty();
 

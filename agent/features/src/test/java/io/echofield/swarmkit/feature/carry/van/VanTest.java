@@ -180,7 +180,7 @@ class VanTest {
   private void passDays(int days) throws IOException {
     for (int day = 0; day < days; day++) {
       now += TimeUnit.DAYS.toMillis(1);
-      long unused = van.van.step(now, now);
+      var _ = van.van.step(now, now);
     }
   }
 
@@ -189,7 +189,7 @@ class VanTest {
     load(SMALL);
     for (long days : List.of(20_000L, 0L, 40_000L, -1L)) {
       van.restart();
-      long unused = van.van.step(now, TimeUnit.DAYS.toMillis(days));
+      var _ = van.van.step(now, TimeUnit.DAYS.toMillis(days));
     }
     assertThat(van.files()).hasSize(1);
   }
@@ -233,7 +233,7 @@ class VanTest {
   void aPostponedComparisonWithTheLedgerIsMadeUpFor() throws IOException {
     load(SMALL);
     van.restart();
-    long unused = van.van.step(now, now);
+    var _ = van.van.step(now, now);
     van.roster().remove(station.author());
     van.van.onLedgerChange();
     long next = van.van.step(now, now);

@@ -142,7 +142,7 @@ class FetchTest {
         .pollInterval(Duration.ofMillis(2))
         .until(() -> {
           now += 20;
-          long unused = downloads.step(now);
+          var _ = downloads.step(now);
           while (!answers.isEmpty() && !condition.getAsBoolean()) {
             Content answer = answers.remove();
             receivedBytes += answer instanceof Part part ? part.bytes().size() : 0;

@@ -80,7 +80,8 @@ class TaskDownloadTest {
   private final Map<StreamId, Bytes> streams = new HashMap<>();
 
   // the line
-  private final Queue<Arrival> line = new PriorityQueue<>(Comparator.comparing(Arrival::millis));
+  private final Queue<Arrival> line =
+      new PriorityQueue<>(Comparator.comparingLong(Arrival::millis));
   private final SplittableRandom random = new SplittableRandom(1);
   private final Set<Author> away = new HashSet<>();
   private final Set<StreamId> ignored = new HashSet<>();

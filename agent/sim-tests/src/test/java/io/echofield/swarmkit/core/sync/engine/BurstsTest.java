@@ -101,7 +101,7 @@ class BurstsTest {
     }
     assertThat(times).hasSizeGreaterThan(2);
     assertThat(bytes.values()).allMatch(size -> size <= burstBytes);
-    assertThat(bytes.headMap(times.get(times.size() - 1)).values())
+    assertThat(bytes.headMap(times.getLast()).values())
         .as("but the last")
         .allMatch(size -> size > burstBytes * 9 / 10);
     assertThat(said.entries()).filteredOn(entry -> entry.log().equals(LOG)).hasSize(5_000);

@@ -96,7 +96,7 @@ class ConversationsTest {
     assertThat(node.add(node, "wait")).isPresent();
     swarm.run(MINUTE);
     List<Message.Beacon> beacons = said.of(Message.Beacon.class);
-    long counter = beacons.get(beacons.size() - 1).stamp().counter();
+    long counter = beacons.getLast().stamp().counter();
     assertThat(counter).as("no other said it").isGreaterThan(1);
     return counter;
   }

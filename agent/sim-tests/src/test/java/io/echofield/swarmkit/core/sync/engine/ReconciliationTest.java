@@ -128,7 +128,7 @@ class ReconciliationTest {
       // Both pretend to hold the same old entries.
       LiveDigest live = node.core().ledger().live();
       List<List<Write>> large = new ArrayList<>(node.backup());
-      List<Write> last = new ArrayList<>(large.get(large.size() - 1));
+      List<Write> last = new ArrayList<>(large.getLast());
       last.add(new Write.Digest(new LiveDigest(live.count() + LiveIndex.ENTRIES_MAX, live.sum())));
       large.set(large.size() - 1, last);
       node.crash();

@@ -203,7 +203,7 @@ class WhileWaitingTest {
     List<Overheard.Saying> answer = said.on(Channel.DELTA);
     assertThat(answer)
         .filteredOn(outgoing -> outgoing.message() instanceof Message.HeadSigMessage)
-        .containsExactly(answer.get(answer.size() - 1));
+        .containsExactly(answer.getLast());
   }
 
   /** Starts a node with three peers and logs that came over the link; its own log is signed. */

@@ -369,7 +369,7 @@ public final class Journal implements AutoCloseable {
     try (DiskFile file = disk.openToRead(segment)) {
       long bytes = file.length();
       if (bytes >= header.length) {
-        boolean unused = Scrubber.readBlocks(file, 0, header, header.length);
+        var _ = Scrubber.readBlocks(file, 0, header, header.length);
       }
       boolean good = SegmentFormat.isHeader(header, firstBatchOf(segment));
       return new CompletedSegment(bytes, good ? SegmentFormat.arrivalsBefore(header) : 0);

@@ -134,7 +134,7 @@ public final class HeadsFile {
     List<StoredEntry> page = tables.arrivals(0, PAGE_ENTRIES);
     while (!page.isEmpty()) {
       page.forEach(stored -> add(stored.entry(), 0));
-      page = tables.arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);
+      page = tables.arrivals(page.getLast().arrival(), PAGE_ENTRIES);
     }
     recorded.forEach((log, seq) -> heads.merge(log, seq, Math::max));
     headsAtLoss = Optional.of(new TreeMap<>(heads));

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.node.event.Write.Counter.Name;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
-import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
 import io.echofield.swarmkit.store.mapdb.run.RunFiles;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.io.IOException;
@@ -71,7 +70,7 @@ public final class LaterJournals {
   private void read(NumberedFile segment, WriteWire batchCodec) throws IOException, StoreException {
     Map<Name, Write> counters = new EnumMap<>(Name.class);
     long[] session = {0};
-    SegmentReader.ReadResult unused =
+    var _ =
         segment.read(
             folder,
             batchCodec,

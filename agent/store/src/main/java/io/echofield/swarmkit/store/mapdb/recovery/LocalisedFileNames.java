@@ -133,7 +133,7 @@ public final class LocalisedFileNames {
   private record Chain(List<NumberedFile> files, long nextBatch, long arrivals) {
     boolean continuesWith(NumberedFile segment, SegmentReader.ReadResult end) {
       return nextBatch == segment.firstBatch()
-          && files.get(files.size() - 1).firstBatch() < segment.firstBatch()
+          && files.getLast().firstBatch() < segment.firstBatch()
           && (arrivals == -1 || end.offset() == 0 || arrivals == end.arrivalsBefore());
     }
   }

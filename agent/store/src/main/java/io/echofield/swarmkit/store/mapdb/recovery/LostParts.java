@@ -91,7 +91,7 @@ public final class LostParts {
         // Do not count salvaged entries that the floor has forgotten: the core removes them again.
         counted.put(log, floor.forgets(stored.entry()) ? before : before.plus(stored.entry()));
       }
-      page = tables.arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);
+      page = tables.arrivals(page.getLast().arrival(), PAGE_ENTRIES);
     }
     for (LogState log : restored.logs()) {
       LogState held = counted.get(log.log());
@@ -138,7 +138,7 @@ public final class LostParts {
           write(new Write.Due(task, true));
         }
       }
-      page = tasksWithHistory(Optional.of(page.get(page.size() - 1)));
+      page = tasksWithHistory(Optional.of(page.getLast()));
     }
     clearOrphanedLiveLists();
     write(new Write.Digest(new LiveDigest(count, sum)));
@@ -169,7 +169,7 @@ public final class LostParts {
     Iterator<Cell> keys = tables.cells().iteratorFrom(from, false, table);
     while (keys.hasNext()) {
       TaskKey task = CellKeys.task(keys.next().key());
-      if (tasks.isEmpty() || !tasks.get(tasks.size() - 1).equals(task)) {
+      if (tasks.isEmpty() || !tasks.getLast().equals(task)) {
         if (tasks.size() == PAGE_ENTRIES) {
           break;
         }

@@ -80,7 +80,7 @@ public final class Salvage {
   /** Salvages the entries of a journal segment, which may have some that a run has lost. */
   private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batchCodec)
       throws IOException, StoreException {
-    SegmentReader.ReadResult unused =
+    var _ =
         SegmentReader.readSkippingDamage(
             segment,
             firstBatch,
@@ -103,7 +103,7 @@ public final class Salvage {
       for (long position = 0; position < bytes; position += RunChecksums.PIECE_BYTES) {
         int length = (int) Math.min(piece.length, bytes - position);
         boolean unusedReadable = Scrubber.readBlocks(file, position, piece, length);
-        int unused = EntryValue.salvage(piece, length, codec, foundEntries::add);
+        var _ = EntryValue.salvage(piece, length, codec, foundEntries::add);
         store();
       }
     }

@@ -179,8 +179,7 @@ public final class Compactor {
       BooleanSupplier cancelled,
       Progress progress)
       throws IOException {
-    BatchRange mergedRange =
-        new BatchRange(neighbours.get(0).first(), neighbours.get(neighbours.size() - 1).last());
+    BatchRange mergedRange = new BatchRange(neighbours.get(0).first(), neighbours.getLast().last());
     List<Run> runs = new ArrayList<>();
     try {
       long count = 0;

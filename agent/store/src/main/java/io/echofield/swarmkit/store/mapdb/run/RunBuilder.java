@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.mapdb.BTreeMap;
 import org.mapdb.DB;
 import org.mapdb.DBException;
 import org.mapdb.DBMaker;
@@ -93,7 +92,7 @@ public final class RunBuilder {
 
   /** Builds and seals a run with all cells of a memtable, which does not change. */
   public static void build(RunFiles files, BatchRange span, Memtable memtable) throws IOException {
-    boolean unused =
+    var _ =
         build(files, span, memtable.iteratorFrom(new byte[0], true), memtable.size(), () -> false);
   }
 
@@ -195,7 +194,7 @@ public final class RunBuilder {
       count++;
       removedEntries += cell.isTombstone() && cell.key()[0] == CellKeys.ENTRY ? 1 : 0;
     }
-    BTreeMap<byte[], byte[]> unused = sink.create();
+    var _ = sink.create();
     return true;
   }
 

@@ -136,7 +136,7 @@ public final class Scrubber {
       }
       try (DiskFile file = disk.openToRead(path)) {
         byte[] content = new byte[Math.toIntExact(file.length())];
-        boolean unused = readBlocks(file, 0, content, content.length);
+        var _ = readBlocks(file, 0, content, content.length);
         return content;
       }
     }

@@ -49,25 +49,28 @@ public final class WriteBatch {
     Map<EntryId, Long> arrivalByNewId = new HashMap<>();
     long lastArrival = tables.lastArrival();
     for (Write write : writes) {
-      if (write instanceof Write.Append append) {
-        StoredEntry stored = append.stored();
-        Optional<String> error = validateAppend(stored, lastArrival, arrivalByNewId, tables);
-        if (error.isEmpty()) {
-          arrivalByNewId.put(stored.entry().id(), stored.arrival());
-          batch.appends.add(append);
-          lastArrival = stored.arrival();
-        } else {
-          handleInvalid(policy, error.get());
+      switch (write) {
+        case Write.Append append -> {
+          StoredEntry stored = append.stored();
+          Optional<String> error = validateAppend(stored, lastArrival, arrivalByNewId, tables);
+          if (error.isEmpty()) {
+            arrivalByNewId.put(stored.entry().id(), stored.arrival());
+            batch.appends.add(append);
+            lastArrival = stored.arrival();
+          } else {
+            handleInvalid(policy, error.get());
+          }
         }
-      } else if (write instanceof Write.Remove remove) {
-        batch.removals.add(remove);
-      } else if (write instanceof Write.Live liveWrite) {
-        batch.live.put(liveWrite.task(), liveWrite);
-        batch.liveArrivals.put(
-            liveWrite.task(), arrivals(liveWrite, arrivalByNewId, tables, policy));
-      } else {
-        Bytes key = write.accept(StateKeys.INSTANCE).orElseThrow();
-        batch.stateWriteByKey.put(key, write);
+        case Write.Remove remove -> batch.removals.add(remove);
+        case Write.Live liveWrite -> {
+          batch.live.put(liveWrite.task(), liveWrite);
+          batch.liveArrivals.put(
+              liveWrite.task(), arrivals(liveWrite, arrivalByNewId, tables, policy));
+        }
+        default -> {
+          Bytes key = write.accept(StateKeys.INSTANCE).orElseThrow();
+          batch.stateWriteByKey.put(key, write);
+        }
       }
     }
     return batch;

@@ -50,7 +50,7 @@ final class EntriesCheck {
         taskEntryCount += stored.entry().key().isPresent() ? 1 : 0;
         checkIndexed(stored);
       }
-      after = page.get(page.size() - 1).arrival();
+      after = page.getLast().arrival();
       progress.report("checking entries", after, lastArrival);
       page = page(after);
     }

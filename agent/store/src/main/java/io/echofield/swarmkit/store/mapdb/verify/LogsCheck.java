@@ -95,7 +95,7 @@ final class LogsCheck {
         }
       }
       progress.report("checking logs", entryCount, totalEntries);
-      next = page.get(page.size() - 1).entry().seq() + 1;
+      next = page.getLast().entry().seq() + 1;
       page = page(state.log(), next);
     }
     if (!counted.held().equals(state.held())

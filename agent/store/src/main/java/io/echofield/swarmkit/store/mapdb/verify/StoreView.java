@@ -182,7 +182,7 @@ public final class StoreView implements AutoCloseable {
       boolean loaded = false;
       try {
         if (FormatFile.exists(folder)) {
-          int unused = FormatFile.check(folder, scrubber);
+          var _ = FormatFile.check(folder, scrubber);
         } else {
           addFault(folder.format(), "it is missing");
         }

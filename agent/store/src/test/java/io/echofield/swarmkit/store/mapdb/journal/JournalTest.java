@@ -42,7 +42,7 @@ final class JournalTest {
         assertThat(journal.lastBatch()).isEqualTo(written.size());
         for (int i = 0; i < 7; i++) {
           written.add(payload(written.size(), 1 + i * 13));
-          append(journal, written.get(written.size() - 1));
+          append(journal, written.getLast());
         }
       }
     }

@@ -64,7 +64,7 @@ final class DamagedStoreTest {
             original.toString().endsWith(".log") ? places : new int[] {places[random.nextInt(3)]}) {
           Path folder = TestFolders.copy(killed, root.resolve("damaged"));
           Path file = folder.resolve(killed.relativize(original));
-          int unused = assertRepairs(folder, damage(file, harm, at), file + " " + harm + " " + at);
+          var _ = assertRepairs(folder, damage(file, harm, at), file + " " + harm + " " + at);
           FolderRemoval.remove(folder);
         }
       }
@@ -243,7 +243,7 @@ final class DamagedStoreTest {
   }
 
   private static void damageJournal(Path folder) throws IOException {
-    Disk unused = damage(segment(folder), Harm.JUNK, endOfData(segment(folder)) / 2);
+    var _ = damage(segment(folder), Harm.JUNK, endOfData(segment(folder)) / 2);
   }
 
   private static int endOfData(Path file) throws IOException {

@@ -75,7 +75,7 @@ final class RunChecksumsTest {
       assertThat(look(false))
           .isEqualTo("one flipped bit at byte " + at + "; the next start corrects it");
       assertThat(look(true)).isEmpty();
-      assertThat(notices.get(notices.size() - 1)).contains("at byte " + at + ":");
+      assertThat(notices.getLast()).contains("at byte " + at + ":");
     }
     assertThat(Files.readAllBytes(files.data(SPAN))).isEqualTo(content);
   }

@@ -315,7 +315,7 @@ final class StoreCareTest {
       writeUntilRuns(store, 2);
       write(store, 3);
       assertThat(store.bufferBytes()).isPositive();
-      NodeStore.CompactionResult unused = store.compact();
+      var _ = store.compact();
       assertThat(store.bufferBytes()).isZero();
     }
   }
@@ -376,7 +376,7 @@ final class StoreCareTest {
   private void overlay(Memtable wrong) throws Exception {
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("store"), Disk.real()));
     List<BatchRange> spans = files.listSealed();
-    long next = spans.get(spans.size() - 1).last() + 1;
+    long next = spans.getLast().last() + 1;
     RunBuilder.build(files, new BatchRange(next, next), wrong);
   }
 

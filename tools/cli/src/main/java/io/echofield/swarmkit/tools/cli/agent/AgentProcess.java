@@ -116,7 +116,7 @@ final class AgentProcess {
       String start = StartAdvice.command(globals, loaded.settings());
       document = StartAdvice.substitute(running.api().call("status", all).document(), start);
       // Stop explicitly, so that peers do not expect this node to keep running.
-      ApiAnswer unused = running.api().call("stop", Map.of());
+      var _ = running.api().call("stop", Map.of());
     } finally {
       stop();
       hook.close();
@@ -144,7 +144,7 @@ final class AgentProcess {
       if (!mounted && Files.exists(ConsentFile.inDataDir(data).path())) {
         // The consent file's disk was mounted after the settings were read, so reload. The agent
         // logs any failure.
-        ApiAnswer unused = agent.api().call("agent.reload", Map.of());
+        var _ = agent.api().call("agent.reload", Map.of());
       }
       lastRun.begin(System.currentTimeMillis());
       String status = agent.name() + " accepts commands";
@@ -202,7 +202,7 @@ final class AgentProcess {
    */
   private void reportRunningOrEnd(
       Agent running, CompletableFuture<?> brokerStart, CompletableFuture<Optional<Throwable>> end) {
-    CompletableFuture<?> unused =
+    var _ =
         brokerStart.whenComplete((endpoints, thrown) -> {
           Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
           if (cause instanceof BrokerException broker

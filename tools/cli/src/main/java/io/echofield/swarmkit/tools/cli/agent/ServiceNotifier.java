@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports to the service manager that started this process, as sd_notify(3) describes.
  *
- * <p>Runs the program {@code systemd-notify}, because Java 17 cannot send to the manager's socket.
+ * <p>Runs the program {@code systemd-notify}, because Java cannot send to the manager's socket.
  * Sends messages in order, one at a time; only {@link #close} waits for them. If one fails, logs
  * that once and the agent continues. Thread-safe.
  */
@@ -106,8 +105,7 @@ final class ServiceNotifier implements AutoCloseable {
     send("READY=1", "STATUS=" + status);
     keepAliveMicros.ifPresent(micros -> {
       WatchdogFeeder watchdog = new WatchdogFeeder(livenessCheck, () -> send("WATCHDOG=1"));
-      Future<?> unused =
-          executor.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
+      var _ = executor.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
     });
   }
 

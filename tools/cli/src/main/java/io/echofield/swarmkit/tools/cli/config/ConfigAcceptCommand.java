@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.config;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
@@ -85,7 +84,7 @@ public final class ConfigAcceptCommand extends Subcommand {
   public Integer call() {
     StoredConsent stored = new StoredConsent(globals);
     if (!stored.file().rootOwned() && AgentChoice.findRunning(globals).isEmpty()) {
-      Settings unused = AgentChoice.settingsOfStopped(globals); // Throws if the node has no data.
+      var _ = AgentChoice.settingsOfStopped(globals); // Throws if the node has no data.
     }
     ConsentFile.Content content = applyChanges(stored.original());
     boolean changes =

@@ -97,7 +97,7 @@ public final class ShareCommands {
       if (machines.labels().size() > 1 || !machines.names().equals("*")) {
         // Match first, which fails on an older agent: it would ignore the selection and share with
         // all machines.
-        List<String> unused = machines.match(globals);
+        var _ = machines.match(globals);
         machines.addTo(request).require(AgentRequirement.MANY_MACHINES);
       } else {
         machines.labels().forEach((name, value) -> request.with("label", name + "=" + value));

@@ -77,6 +77,6 @@ public final class DecodeCommand extends Subcommand {
   /** Prints one frame or entry; as JSON, one document for each. */
   private void show(String text) {
     ApiAnswer answer = Documents.of("ledger.decode").with("text", text).ok();
-    int unused = print(answer, (doc, colours, now) -> (text + "\n").lines().toList());
+    var _ = print(answer, (doc, colours, now) -> (text + "\n").lines().toList());
   }
 }

@@ -149,7 +149,7 @@ public final class AbsenceCommands {
   public static final class Back extends NodeCommand {
     @Override
     public Integer call() {
-      String unused = selectMachines(node);
+      var _ = selectMachines(node);
       return send(
           newRequest("node.back"),
           "end the absence of %s",

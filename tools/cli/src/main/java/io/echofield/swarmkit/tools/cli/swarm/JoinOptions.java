@@ -6,7 +6,6 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
-import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -100,7 +99,7 @@ final class JoinOptions {
         .forEach(text -> links.removeIf(link -> addressOf(link).equals(addressOf(text))));
     for (String text : wanted) {
       if (!old.contains(text)) {
-        LinkDraft unused = StoredSettings.parseLink(text, Origin.flag("--link"), folders.root());
+        var _ = StoredSettings.parseLink(text, Origin.flag("--link"), folders.root());
         links.add(completeLink(text, known));
       }
     }
@@ -109,7 +108,7 @@ final class JoinOptions {
       return;
     }
     StoredSettings changed = stored.withOnlyLinks(links);
-    Settings unused = changed.applyTo(configured); // Validate now rather than at the next start.
+    var _ = changed.applyTo(configured); // Validate now rather than at the next start.
     write("known", known);
     changed.write(folders);
     write("links", wanted);

@@ -77,7 +77,7 @@ public final class MachineOutput {
   RunOutcome finish(RunOutcome result) {
     CommandOutput all = result.output();
     boolean continues = out.finish(all.out());
-    boolean unused = errors.finish(Bytes.copyOf(all.errors().getBytes(StandardCharsets.UTF_8)));
+    var _ = errors.finish(Bytes.copyOf(all.errors().getBytes(StandardCharsets.UTF_8)));
     return continues || result.error().isPresent()
         ? result
         : new RunOutcome(

@@ -132,7 +132,7 @@ public final class RunCommand extends AddingCommand {
                   .awaitEnd();
       if (!isInputSettled) {
         // Check again: a slow program may have written input in the meantime.
-        boolean unused = RunInput.warnIfIgnored(globals);
+        var _ = RunInput.warnIfIgnored(globals);
       }
       return exit;
     }

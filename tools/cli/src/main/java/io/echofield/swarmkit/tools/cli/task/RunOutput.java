@@ -20,7 +20,6 @@ import io.echofield.swarmkit.remedy.host.CommandOrder;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
 import java.time.Instant;
 import java.util.Map;
@@ -161,8 +160,7 @@ final class RunOutput {
     if (fetched.stored() && !TransferTexts.isNotKept(fetched.text())) {
       latestOutput = fetched;
     } else if (fetched.isOpenTransfer() && (!awaitsCarrier || latestOutput.stored())) {
-      AnswerFields unused =
-          taskWait.query("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
+      var _ = taskWait.query("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }
   }
 

@@ -197,7 +197,7 @@ public final class TaskCommands {
   }
 
   /** A command about one task. */
-  private abstract static class SingleTaskCommand extends Subcommand {
+  abstract static class SingleTaskCommand extends Subcommand {
     @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
     private String id;
 
@@ -328,7 +328,7 @@ public final class TaskCommands {
             Paragraph.lines(
                 unaware.get() + " has not reported a start or received the cancellation yet."));
       }
-      return lines;
+      return List.copyOf(lines);
     }
   }
 

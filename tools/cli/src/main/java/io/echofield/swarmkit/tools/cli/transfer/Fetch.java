@@ -174,7 +174,7 @@ final class Fetch implements AutoCloseable {
    */
   void deleteNodeCopy(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
-      AnswerFields unused = call("file.forget", Map.of("id", output.id()));
+      var _ = call("file.forget", Map.of("id", output.id()));
     }
   }
 
@@ -250,7 +250,7 @@ final class Fetch implements AutoCloseable {
             .filter(reason -> TransferTexts.cause(reason) == Cause.FOLDER)
             .isPresent();
     if (isFolder) {
-      AnswerFields unused =
+      var _ =
           call(
               "task.cancel",
               Map.of("id", output.id(), "reason", TransferTexts.CANCELLED_AS_FOLDER));
@@ -319,8 +319,7 @@ final class Fetch implements AutoCloseable {
   private void explainWait(TransferRow transfer, boolean ownsTask) {
     String node = transfer.node();
     if (transfer.isHeldBy(Obstacle.METERED) && ownsTask) {
-      AnswerFields unused =
-          call("task.cancel", Map.of("id", transfer.id(), "reason", "the link is metered"));
+      var _ = call("task.cancel", Map.of("id", transfer.id(), "reason", "the link is metered"));
       throw new Failure(
           Exit.DENIED,
           "this costs " + Texts.size(transfer.size().orElse(0L)) + " on a metered link",

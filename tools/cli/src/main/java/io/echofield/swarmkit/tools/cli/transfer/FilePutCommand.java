@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
@@ -434,7 +433,7 @@ public final class FilePutCommand extends Subcommand {
             .with("about", Acknowledgement.taskSubject(new TaskId(Bytes.ofHex(task)).key()))
             .with("until", Documents.time(until))
             .with("reason", "shown by file put --wait");
-    ApiAnswer unused = agent.call("ack", ack); // Ignore errors: at worst an alert is sent.
+    var _ = agent.call("ack", ack); // Ignore errors: at worst an alert is sent.
   }
 
   private int print(List<Put> added, FileCheck checked) {

@@ -57,7 +57,7 @@ final class HomeTable {
                 disk.folder(),
                 Texts.size(disk.freeBytes().orElse(0L)),
                 Texts.size(disk.totalBytes().orElse(0L)))));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String days(SourceRow source, SourceRow.Days days) {

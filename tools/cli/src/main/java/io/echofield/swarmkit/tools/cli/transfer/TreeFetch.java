@@ -237,8 +237,7 @@ final class TreeFetch {
    */
   private void renewCarriedListings() {
     for (Item folder : carriedListings) {
-      String unused =
-          fetch.addNew(TransferKind.GET, folder.node(), Map.of(Transfer.FOLDER, folder.path()));
+      var _ = fetch.addNew(TransferKind.GET, folder.node(), Map.of(Transfer.FOLDER, folder.path()));
     }
   }
 
@@ -305,7 +304,7 @@ final class TreeFetch {
     }
     if (item.patterns().isEmpty() && Files.isRegularFile(item.local())) {
       // Reject an existing destination before anything is transferred.
-      LocalFile unused = prepareDestination(item);
+      var _ = prepareDestination(item);
     }
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());

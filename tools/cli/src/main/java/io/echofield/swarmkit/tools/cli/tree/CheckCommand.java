@@ -105,7 +105,7 @@ final class CheckCommand extends Subcommand {
     for (String word : words.subList(command, words.size())) {
       String option = LONG_OPTION_BY_SHORT.get(word.substring(0, Math.min(2, word.length())));
       if (option == null) {
-        replaced.add(withUnit(replaced.isEmpty() ? "" : replaced.get(replaced.size() - 1), word));
+        replaced.add(withUnit(replaced.isEmpty() ? "" : replaced.getLast(), word));
       } else {
         replaced.add(option);
         if (word.length() > 2) {

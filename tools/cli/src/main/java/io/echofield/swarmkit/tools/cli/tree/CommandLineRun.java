@@ -108,7 +108,7 @@ public final class CommandLineRun {
 
   private static int runLast(Globals globals, ParseResult parsed) {
     List<CommandLine> commands = parsed.asCommandLineList();
-    Object last = commands.get(commands.size() - 1).getCommand();
+    Object last = commands.getLast().getCommand();
     if (globals.format() == Format.CSV
         && !(last instanceof Subcommand command && command.printsCsv())) {
       return AnswerPrinter.print(
@@ -176,7 +176,7 @@ public final class CommandLineRun {
     if (!asked) {
       return Optional.empty();
     }
-    if (last == parsed) {
+    if (!parsed.hasSubcommand()) {
       terminal.out().print(Globals.overview());
     } else {
       printUsage(last.commandSpec().commandLine(), terminal.out());
@@ -213,7 +213,7 @@ public final class CommandLineRun {
     for (String line : lines) {
       boolean isProse = !line.isEmpty() && !line.startsWith(" ");
       if (continuesParagraph && isProse) {
-        texts.add(texts.remove(texts.size() - 1) + " " + line);
+        texts.add(texts.removeLast() + " " + line);
       } else {
         texts.add(line);
       }

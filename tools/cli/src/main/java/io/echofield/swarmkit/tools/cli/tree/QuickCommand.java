@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +51,7 @@ final class QuickCommand {
   /** Returns a line with the exit code, followed by the output; empty to decline. */
   Optional<String> run() {
     // The machine's time zone may have changed since the agent started.
-    ZoneId unused = MachineZone.current();
+    var _ = MachineZone.current();
     Terminal terminal =
         new Terminal(
             InputStream.nullInputStream(),

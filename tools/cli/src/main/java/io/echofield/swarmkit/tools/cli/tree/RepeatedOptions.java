@@ -25,7 +25,7 @@ final class RepeatedOptions {
           String name = option.longestName() + (keyed ? " " + value.split("=", 2)[0] : "");
           String previous = values.put(name, value);
           if ((keyed || !option.isMultiValue()) && previous != null && !previous.equals(value)) {
-            throw new ParameterException(commands.get(commands.size() - 1), errorMessage(name));
+            throw new ParameterException(commands.getLast(), errorMessage(name));
           }
         }
       }

@@ -177,7 +177,7 @@ public final class UpgradeCommand extends Subcommand {
     if (!upToDateNodes.isEmpty()) {
       // This check fails while an earlier rollout is active, in which a machine may still roll
       // back.
-      AnswerFields unused =
+      var _ =
           AnswerPrinter.check(
               agent.call("task.check", upgradeOrder(upToDateNodes).with("unchecked", true)));
     }

@@ -8,7 +8,6 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeParts;
@@ -33,7 +32,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -120,8 +118,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private void addTask(KeyedNode creator) {
     if (creator.node.isRunning()) {
       String action = creator.keys().get().encrypted() ? Eavesdropper.SECRET_ACTION : "noop";
-      Optional<TaskId> unused =
-          creator.node.add(members.get(random.nextInt(members.size())).node, action);
+      var _ = creator.node.add(members.get(random.nextInt(members.size())).node, action);
     }
   }
 

@@ -58,7 +58,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
       writer = newWriter();
     }
     try {
-      FloorWriter.Result unused = writer.run();
+      var _ = writer.run();
     } catch (ProcessEndedException e) {
       writer = newWriter();
     } catch (IOException e) {

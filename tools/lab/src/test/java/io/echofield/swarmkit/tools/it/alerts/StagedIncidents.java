@@ -91,7 +91,7 @@ final class StagedIncidents {
   // ------------------------------------------------------------- what happens
 
   private StagedIncident now() {
-    return incidents.get(incidents.size() - 1);
+    return incidents.getLast();
   }
 
   private void kill(String... masts) throws Exception {

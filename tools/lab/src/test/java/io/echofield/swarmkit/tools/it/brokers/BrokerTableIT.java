@@ -120,7 +120,7 @@ class BrokerTableIT {
         Agent a = agent(folder, "a", broker.link(cable.port()));
         Agent b = agent(folder, "b", broker.link(cable.port()))) {
       Pair pair = new Pair(broker.name(), a, b);
-      double unused = pair.equalWithin(BACK_MAX);
+      var _ = pair.equalWithin(BACK_MAX);
       List<Double> seconds = new ArrayList<>();
       seconds.add(
           pair.equalAfter(() -> {

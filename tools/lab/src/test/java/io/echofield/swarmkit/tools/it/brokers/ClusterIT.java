@@ -40,8 +40,11 @@ class ClusterIT extends InLab {
           Files.writeString(
               folder.resolve("send"), "#!/bin/sh\necho \"$(cat)\" >>" + alerts + "\n");
       Files.setPosixFilePermissions(sender, PosixFilePermissions.fromString("rwx------"));
-      String settings = "notices: {to: [{program: %s}], silent_after: 1m}\n";
-      Path config = Files.writeString(folder.resolve("base.yaml"), settings.formatted(sender));
+
+      Path config =
+          Files.writeString(
+              folder.resolve("base.yaml"),
+              "notices: {to: [{program: %s}], silent_after: 1m}\n".formatted(sender));
       Lab.Node base = lab.agent("base", "--config", config.toString(), "--link", cluster.link(1));
       base.ask("swarm.create", Map.of("title", "North Sea", "no_broker", true));
       List<Lab.Node> nodes = new ArrayList<>(List.of(base));

@@ -158,7 +158,7 @@ class MosquittoWatchIT {
 
   private static AnswerFields last(Path file) throws IOException {
     List<String> lines = lines(file);
-    Map<String, Object> fields = JSON.std.mapFrom(lines.get(lines.size() - 1));
+    Map<String, Object> fields = JSON.std.mapFrom(lines.getLast());
     return new AnswerFields(fields);
   }
 }

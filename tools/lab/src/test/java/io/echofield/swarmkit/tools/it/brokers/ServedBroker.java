@@ -173,7 +173,7 @@ abstract class ServedBroker implements AutoCloseable {
               "RABBITMQ_ENABLED_PLUGINS_FILE=" + folder.resolve("plugins"),
               "RABBITMQ_MNESIA_BASE=" + kept,
               "RABBITMQ_LOG_BASE=" + folder.resolve("log"));
-      Process unused = start("epmd");
+      var _ = start("epmd");
     }
 
     private Process start(String program) throws IOException {

@@ -19,12 +19,7 @@ import java.util.Set;
  * names it reuses, and a log that grows. Each arrives whole, and none is deleted before that.
  */
 final class CollectedFiles implements Check {
-  private static final String SETTINGS =
-      """
-      collect:
-        - {name: camera, folder: '%1$s', only: '*.jpg', settle: 1s, delete: 2s}
-        - {name: logger, folder: '%1$s', only: '*.csv', settle: 1s}
-      """;
+
   private static final String LOG = "level.csv";
   private static final List<Integer> SIZES = List.of(20, 5_000, 600_000);
   private static final int PICTURES_PER_STEP = 3;
@@ -51,7 +46,14 @@ final class CollectedFiles implements Check {
     Machine van = dice.prefer(trial.fleet.vans(), logByVan::containsKey);
     if (!logByVan.containsKey(van)) {
       Path settings = trial.operator.desk.resolve("collect.yaml");
-      Files.writeString(settings, SETTINGS.formatted(van.files()));
+      Files.writeString(
+          settings,
+          """
+          collect:
+            - {name: camera, folder: '%1$s', only: '*.jpg', settle: 1s, delete: 2s}
+            - {name: logger, folder: '%1$s', only: '*.csv', settle: 1s}
+          """
+              .formatted(van.files()));
       trial.operator.type("config share " + settings + " --on " + van.name).require();
     }
     write(trial, dice, van);

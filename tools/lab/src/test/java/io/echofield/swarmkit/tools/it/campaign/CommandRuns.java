@@ -12,14 +12,6 @@ import java.util.Optional;
  * and only with consent, returns its output and exit code, and can be cancelled.
  */
 final class CommandRuns implements Check {
-  private static final String TEXT =
-      """
-      read -r machine <'%1$s/power' || exit 9
-      echo "$machine $$" >>'%2$s'
-      printf 'first\\tlast'
-      while [ "$1" = hang ] && [ -e '%3$s' ] && [ -e '%1$s/power' ]; do sleep 0.3; done
-      exit 7
-      """;
 
   /** {@code starts}: a file with a line for each start, which has the machine and the process. */
   private record Typed(Machine van, int line, Path starts, Optional<String> hanging) {
@@ -48,7 +40,16 @@ final class CommandRuns implements Check {
     Files.writeString(hold(trial), "");
     Path script =
         TrialFiles.write(
-            Path.of(starts + ".sh"), TEXT.formatted(van.place, starts, hold(trial)), "rw-r--r--");
+            Path.of(starts + ".sh"),
+            """
+            read -r machine <'%1$s/power' || exit 9
+            echo "$machine $$" >>'%2$s'
+            printf 'first\\tlast'
+            while [ "$1" = hang ] && [ -e '%3$s' ] && [ -e '%1$s/power' ]; do sleep 0.3; done
+            exit 7
+            """
+                .formatted(van.place, starts, hold(trial)),
+            "rw-r--r--");
     int line = trial.story.now();
     String run = "run --unchecked --on " + van.name;
     if (dice.oneIn(3) || !van.isCalmSince(line)) {
@@ -77,7 +78,7 @@ final class CommandRuns implements Check {
     for (Typed command : commands) {
       if (command.hanging().isPresent()) {
         // It is refused if the task has ended.
-        Operator.Typed unused = trial.operator.type("task cancel " + command.hanging().get());
+        var _ = trial.operator.type("task cancel " + command.hanging().get());
         trial.findings.await(FaultKind.CANCELLED_BUT_RUNS, command::alive);
       }
     }

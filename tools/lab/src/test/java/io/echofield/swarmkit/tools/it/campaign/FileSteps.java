@@ -32,7 +32,7 @@ final class FileSteps {
     if (asGroup && !trial.operator.type("task add collect-diagnostics " + options).isOk()) {
       trial.findings.add(FaultKind.AFTER_GROUP_REFUSED, id);
     } else if (JobSteps.add(trial, dice, Order.Kind.ONE, List.of(van), options)) {
-      trial.orders.get(trial.orders.size() - 1).after = Optional.of(id);
+      trial.orders.getLast().after = Optional.of(id);
     }
     return true;
   }

@@ -28,17 +28,6 @@ import java.util.Optional;
 
 /** A whole agent in this process, with its disk and its network cable. */
 final class Machine {
-  private static final String CONFIG =
-      """
-      node_id: %s
-      data_dir: %s
-      collected: {folder: '%s'}
-      sync: {interval: 1s, lease: 15s}
-      health: {interval: %ss, checks: {%s}}
-      notices: {silent_after: 10s}
-      %s
-      %s
-      """;
 
   final String name;
 
@@ -142,7 +131,17 @@ final class Machine {
   void editConfig() throws IOException {
     healthSeconds = healthSeconds == 3 ? 4 : 3;
     String text =
-        CONFIG.formatted(name, data(), collected(), healthSeconds, checks, links, remediation);
+        """
+        node_id: %s
+        data_dir: %s
+        collected: {folder: '%s'}
+        sync: {interval: 1s, lease: 15s}
+        health: {interval: %ss, checks: {%s}}
+        notices: {silent_after: 10s}
+        %s
+        %s
+        """
+            .formatted(name, data(), collected(), healthSeconds, checks, links, remediation);
     Files.move(
         TrialFiles.write(place.resolve("draft"), text, "rw-r--r--"),
         config(),
@@ -178,8 +177,7 @@ final class Machine {
     Path image = place.resolve("image");
     NodeId id = agent().name();
     // On the driver thread, so that it cannot record the end of its scripts.
-    Path unused =
-        agent().withoutCalls(() -> agent().node().driver().query(node -> freeze(image)).join());
+    var _ = agent().withoutCalls(() -> agent().node().driver().query(node -> freeze(image)).join());
     stop();
     FolderRemoval.remove(disk());
     Files.move(image, disk());

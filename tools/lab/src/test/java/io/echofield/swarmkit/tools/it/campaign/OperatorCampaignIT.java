@@ -84,7 +84,7 @@ class OperatorCampaignIT {
     Files.writeString(Files.createDirectories(STORIES).resolve(seed + ".txt"), report);
     FolderRemoval.remove(own);
     if (seed % 10 == 0) {
-      System.gc(); // nothing else ends the threads of Java 17's HTTP clients
+      System.gc(); // ends the threads of the HTTP clients that are no longer used
     }
     return new Outcome(faults, report);
   }

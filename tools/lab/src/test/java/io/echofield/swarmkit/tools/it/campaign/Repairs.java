@@ -14,23 +14,6 @@ import java.util.concurrent.Callable;
  */
 final class Repairs implements Check {
   private static final String ACTION = "repair-pump";
-  private static final String CHECK = "#!/bin/sh\n[ ! -e '%s/broken' ] || exit 2\n";
-  private static final String REPAIR =
-      """
-      #!/bin/sh
-      cd '%s' || exit 9
-      touch started
-      for second in $(seq 15); do [ -e hold ] && [ -e ../power ] && sleep 1; done
-      [ -e ../power ] && rm -f broken
-      """;
-  private static final String RULE =
-      """
-      remediation:
-        mode: auto
-        verify: 10s
-        actions: {%1$s: {handler: command, command: '%2$s', disruptive: false}}
-        rules: [{when: pump down for 1 cycles, do: %1$s}]
-      """;
 
   private final List<Machine> vans = new ArrayList<>();
 
@@ -44,10 +27,33 @@ final class Repairs implements Check {
     trial.scripts.release();
     Path pump = TrialFiles.permit(TrialFiles.folder(pump(van)), "rwxrwxrwx");
     Path check =
-        TrialFiles.write(van.place.resolve("check-pump"), CHECK.formatted(pump), "rwxr-xr-x");
-    Path repair = TrialFiles.write(van.place.resolve(ACTION), REPAIR.formatted(pump), "rwxr-xr-x");
+        TrialFiles.write(
+            van.place.resolve("check-pump"),
+            "#!/bin/sh\n[ ! -e '%s/broken' ] || exit 2\n".formatted(pump),
+            "rwxr-xr-x");
+    Path repair =
+        TrialFiles.write(
+            van.place.resolve(ACTION),
+            """
+            #!/bin/sh
+            cd '%s' || exit 9
+            touch started
+            for second in $(seq 15); do [ -e hold ] && [ -e ../power ] && sleep 1; done
+            [ -e ../power ] && rm -f broken
+            """
+                .formatted(pump),
+            "rwxr-xr-x");
     Files.createFile(pump.resolve("hold"));
-    van.addRule("plugin: {pump: '" + check + "'}", RULE.formatted(ACTION, repair));
+    van.addRule(
+        "plugin: {pump: '" + check + "'}",
+        """
+        remediation:
+          mode: auto
+          verify: 10s
+          actions: {%1$s: {handler: command, command: '%2$s', disruptive: false}}
+          rules: [{when: pump down for 1 cycles, do: %1$s}]
+        """
+            .formatted(ACTION, repair));
     van.editConfig();
     trial.operator.type(van, "agent reload").require();
     causeFault(trial, van);

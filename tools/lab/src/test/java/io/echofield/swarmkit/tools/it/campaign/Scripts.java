@@ -17,21 +17,6 @@ final class Scripts {
 
   private static final List<Manner> LOCAL =
       List.of(Manner.WORKS, Manner.HANGS, Manner.FAILS, Manner.WORKS);
-  private static final String TEXT =
-      """
-      #!/bin/sh
-      # timeout: 6h
-      power='%s/power' story='%s' hold='%s'
-      hang() { while [ -e "$hold" ] && [ -e "$power" ]; do sleep 0.3; done; }
-      read -r machine <"$power" || exit 9
-      echo "        $machine starts %s v%s as $$ in $PWD" >>"$story"
-      echo "output of $$."
-      code=0
-      %s
-      [ -e "$power" ] || exit 9
-      echo "        $$ exits with $code" >>"$story"
-      exit $code
-      """;
 
   enum Manner {
     WORKS(":"),
@@ -181,6 +166,20 @@ final class Scripts {
   }
 
   private String text(String place, String script, int version, Manner manner) {
-    return TEXT.formatted(place, story.file(), hold(script), script, version, manner.line);
+    return """
+    #!/bin/sh
+    # timeout: 6h
+    power='%s/power' story='%s' hold='%s'
+    hang() { while [ -e "$hold" ] && [ -e "$power" ]; do sleep 0.3; done; }
+    read -r machine <"$power" || exit 9
+    echo "        $machine starts %s v%s as $$ in $PWD" >>"$story"
+    echo "output of $$."
+    code=0
+    %s
+    [ -e "$power" ] || exit 9
+    echo "        $$ exits with $code" >>"$story"
+    exit $code
+    """
+        .formatted(place, story.file(), hold(script), script, version, manner.line);
   }
 }

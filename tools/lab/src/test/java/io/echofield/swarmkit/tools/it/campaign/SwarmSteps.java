@@ -38,7 +38,7 @@ final class SwarmSteps {
       trial.findings.await(FaultKind.NOTHING_FORGOTTEN, () -> keep(base).docs("waiting_for"));
     }
     if (dice.oneIn(3)) {
-      boolean unused = MachineSteps.cut(trial, dice);
+      var _ = MachineSteps.cut(trial, dice);
     }
     long floor = keep(base).number("floor");
     trial.story.tell(ROUTINE_TASKS + " routine tasks");

@@ -76,7 +76,7 @@ class NginxIT extends InLab {
         System.out.printf("nginx: a task came after %d ms%n", millisSince(added));
       }
       for (int i = 0; i < TASKS; i++) {
-        String unused = near.addNotify("one of many ".repeat(20) + i);
+        var _ = near.addNotify("one of many ".repeat(20) + i);
       }
       await("many tasks", Lab.START_MAX).until(() -> hub.ledger().equals(near.ledger()));
     }

@@ -121,7 +121,7 @@ class PutThenOrderIT {
     leave("van-1");
     String order = fleet.add("task add update-maps --on van-1* --after " + put("van-1"));
     Files.writeString(source, "newer maps");
-    String unused = put("van-1*");
+    var _ = put("van-1*");
     assertThat(fleet.type("file get van-1 " + maps.resolve("log") + " --to " + folder).exit())
         .isEqualTo(2);
     assertThat(

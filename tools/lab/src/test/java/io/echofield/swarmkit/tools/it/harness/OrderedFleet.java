@@ -77,7 +77,9 @@ public final class OrderedFleet implements AutoCloseable {
         Files.createDirectories(
             file(name, "data/actions.d"),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    String script =
+
+    Files.writeString(
+        scripts.resolve("update-maps"),
         """
         #!/bin/sh
         cd %s
@@ -86,8 +88,8 @@ public final class OrderedFleet implements AutoCloseable {
         if [ -e full ]; then echo "no space left on device" >&2; exit 23; fi
         if [ -e verbose ]; then seq 20000; fi
         echo "maps of today"
-        """;
-    Files.writeString(scripts.resolve("update-maps"), script.formatted(file(name, "")));
+        """
+            .formatted(file(name, "")));
     Files.setPosixFilePermissions(
         scripts.resolve("update-maps"), PosixFilePermissions.fromString("rwx------"));
     configure(name, config);
@@ -136,10 +138,12 @@ public final class OrderedFleet implements AutoCloseable {
 
   private void configure(String name, String config) throws IOException {
     Files.createDirectories(file(name, ""));
-    String common = "node_id: %s\ndata_dir: %s\nsync: {interval: %ss}\nhealth: {interval: %ss}\n";
+
     Files.writeString(
         file(name, "config.yaml"),
-        common.formatted(name, file(name, "data"), syncSeconds, 3 * syncSeconds) + config);
+        "node_id: %s\ndata_dir: %s\nsync: {interval: %ss}\nhealth: {interval: %ss}\n"
+                .formatted(name, file(name, "data"), syncSeconds, 3 * syncSeconds)
+            + config);
   }
 
   /** Adds health checks to the settings of a machine that is off. */

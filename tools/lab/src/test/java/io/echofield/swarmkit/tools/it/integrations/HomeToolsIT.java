@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 @Needs.Python
 class HomeToolsIT extends InLab {
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final String DEVICE = "homeassistant/device/echofield_swarm_%s/config";
 
   /** Renders what Home Assistant renders, with the same template language. */
   private static final String RENDER =
@@ -74,7 +73,8 @@ class HomeToolsIT extends InLab {
   private void theDeviceShowsWhatTheNodeSays(String node) throws Exception {
     Path device = folder.resolve(node + "-device.json");
     Path health = folder.resolve(node + "-health.json");
-    Files.writeString(device, first(DEVICE.formatted(node)));
+    Files.writeString(
+        device, first("homeassistant/device/echofield_swarm_%s/config".formatted(node)));
     Files.writeString(health, first("swarm/health/" + node));
     Lab.Result shown =
         lab.runProgram(

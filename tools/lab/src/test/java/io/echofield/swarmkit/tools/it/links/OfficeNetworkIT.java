@@ -129,7 +129,7 @@ class OfficeNetworkIT {
             "BasicAuth van secret",
             "Upstream http " + outside.address().replace("http://", "")));
     Path out = lab.folder().resolve("tinyproxy.out");
-    Process unused = lab.start(List.of("tinyproxy", "-d", "-c", config.toString()), out, out);
+    var _ = lab.start(List.of("tinyproxy", "-d", "-c", config.toString()), out, out);
     await("tinyproxy listens", SOON)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> {

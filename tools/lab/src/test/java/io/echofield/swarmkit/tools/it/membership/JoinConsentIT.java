@@ -74,7 +74,7 @@ class JoinConsentIT extends InLab {
   void configAcceptShowsBothFilesAndWhatItCouldNotRemove() throws Exception {
     Path own =
         Files.writeString(folder.resolve("own.yaml"), "accept: {scripts: true, logs: [web]}");
-    Lab.Node unused = lab.agent("van", "--config", own.toString());
+    var _ = lab.agent("van", "--config", own.toString());
     assertThat(lab.run("config", "accept", "repairs=*", "logs=db", "-n", "van").exit()).isZero();
 
     Lab.Result result = lab.run("config", "accept", "--remove", "scripts,repairs=web", "-n", "van");

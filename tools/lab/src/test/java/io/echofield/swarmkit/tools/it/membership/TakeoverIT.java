@@ -241,10 +241,12 @@ class TakeoverIT {
 
   private void start(String machine, String name, String more, AgentFlags flags) throws Exception {
     Path home = Files.createDirectories(folder.resolve(machine));
-    String text = "node_id: %s\ndata_dir: %s\nsync: {interval: 1s}\n%s\n";
+
     Path config =
         Files.writeString(
-            home.resolve("config.yaml"), text.formatted(name, home.resolve("data"), more));
+            home.resolve("config.yaml"),
+            "node_id: %s\ndata_dir: %s\nsync: {interval: 1s}\n%s\n"
+                .formatted(name, home.resolve("data"), more));
     Surroundings here = new Surroundings(Map.of(), folder, home, name, config);
     Settings settings =
         new SettingsLoader(here)

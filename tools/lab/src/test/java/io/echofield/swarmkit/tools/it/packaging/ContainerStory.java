@@ -81,7 +81,7 @@ final class ContainerStory {
         assertThat(late.getLogs()).contains("echofield swarm invite");
       }
     } finally {
-      Lab.Result unused =
+      var _ =
           lab.runProgram(
               List.of(
                   "docker",

@@ -109,7 +109,7 @@ class MeshtasticLinkIT {
       patiently()
           .pollInterval(Duration.ofSeconds(1))
           .untilAsserted(() -> {
-            boolean unused = send();
+            var _ = send();
             assertThat(other.frames).contains(FRAME);
           });
     }

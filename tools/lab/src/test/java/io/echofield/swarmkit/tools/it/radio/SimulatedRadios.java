@@ -114,7 +114,7 @@ final class SimulatedRadios implements AutoCloseable {
     // SIGTERM lets the simulator remove its devices.
     process.destroy();
     try {
-      boolean unused = Waits.awaitExit(process, STOP_MAX);
+      var _ = Waits.awaitExit(process, STOP_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

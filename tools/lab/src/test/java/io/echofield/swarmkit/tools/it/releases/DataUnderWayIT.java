@@ -216,8 +216,7 @@ class DataUnderWayIT extends WithEarlierRelease {
     }
     publish();
     await(Lab.START_MAX)
-        .untilAsserted(
-            () -> assertThat(storedMessages()).contains(messages.get(messages.size() - 1)));
+        .untilAsserted(() -> assertThat(storedMessages()).contains(messages.getLast()));
     assertThat(storedMessages()).contains("level-0", "level-1").doesNotHaveDuplicates();
     assertThat(base.ask("file.list", Map.of()).docs("sources")).noneMatch(row -> row.has("losses"));
   }
@@ -435,7 +434,7 @@ class DataUnderWayIT extends WithEarlierRelease {
   private void subscribe() throws Exception {
     String line = "mosquitto_sub -h 127.0.0.1 -c -i reader -q 1 -t collected/# -p " + broker.port();
     assertThat(lab.runProgram(List.of((line + " -E").split(" "))).exit()).isZero();
-    Process unused =
+    var _ =
         lab.start(
             List.of(line.split(" ")), folder.resolve("messages"), folder.resolve("reader.log"));
   }

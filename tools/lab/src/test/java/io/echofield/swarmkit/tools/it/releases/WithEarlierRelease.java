@@ -145,7 +145,7 @@ abstract class WithEarlierRelease extends InLab {
     if (baseIsEarlier) {
       aTypedRecordOutlastsTheFloorOf(base, van, link);
     } else {
-      String unused = forgetATask(base, van);
+      var _ = forgetATask(base, van);
       assertThat(van.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
     }
   }
@@ -253,7 +253,7 @@ abstract class WithEarlierRelease extends InLab {
       assertThat(listed).doesNotContain("gate");
     }
 
-    String unused = forgetATask(base, again);
+    var _ = forgetATask(base, again);
     assertThat(again.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
     again.stop();
     try (Agent stopped = offline("van")) {

@@ -138,7 +138,7 @@ class EncryptionIT extends InLab {
     Lab.Node old = released(released, "old");
     useEverything(base, van);
     // The shared settings restart the links, and a new tail lacks what peers have confirmed.
-    String unused = base.addNotify(TEXT);
+    var _ = base.addNotify(TEXT);
     await("the search finds what is plain", Lab.START_MAX)
         .untilAsserted(() ->
             assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))

@@ -51,7 +51,7 @@ final class SecretSearch {
             return FileVisitResult.CONTINUE;
           }
 
-          /** Running nodes rename and delete files. */
+          // Running nodes rename and delete files.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
             if (e instanceof NoSuchFileException && !file.equals(place)) {
@@ -86,7 +86,7 @@ final class SecretSearch {
     try {
       return inflater.inflate(out);
     } catch (DataFormatException e) {
-      return inflater.getTotalOut();
+      return (int) inflater.getBytesWritten();
     }
   }
 

@@ -48,7 +48,7 @@ class FullDiskIT {
     disk.unmount();
   }
 
-  private enum Kind {
+  enum Kind {
     /** Keeps what it has allocated. */
     TMPFS,
     /** Copies on writing, so that even what is allocated needs space again. */

@@ -29,7 +29,7 @@ class StartOnFullDiskIT {
   private MountedDisk disk;
   private Path card;
 
-  private enum Lack {
+  enum Lack {
     BLOCKS,
     INODES
   }

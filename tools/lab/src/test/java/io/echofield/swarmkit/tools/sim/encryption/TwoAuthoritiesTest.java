@@ -281,7 +281,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   @Override
   public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     keyed.get(node).afterCommit();
-    long unused = menders.get(node).attend(keyed.get(node), node.core(), node.clock.now());
+    var _ = menders.get(node).attend(keyed.get(node), node.core(), node.clock.now());
   }
 
   @Override

@@ -247,7 +247,7 @@ public final class FileSink implements Sink {
 
   private CarriedPieces carried(SourceKey key) {
     return carriedBySource.computeIfAbsent(
-        key, unused -> new CarriedPieces(key, store, registry, clock));
+        key, _ -> new CarriedPieces(key, store, registry, clock));
   }
 
   /** Stores a needed piece, or skips it if its content is missing. */

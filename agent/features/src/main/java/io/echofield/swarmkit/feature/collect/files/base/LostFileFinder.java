@@ -56,6 +56,6 @@ final class LostFileFinder {
 
   private Optional<Long> latestFound() {
     List<Long> found = registry.get(key).getFoundHashesList();
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(found.size() - 1));
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.getLast());
   }
 }

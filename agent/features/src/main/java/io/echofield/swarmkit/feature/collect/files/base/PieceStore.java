@@ -95,8 +95,7 @@ final class PieceStore {
 
   ArrivedFiles arrived(SourceKey key) {
     return arrivedBySource.computeIfAbsent(
-        key,
-        unused -> new ArrivedFiles(key, new ArrivalLog(arrivalLogs, key), inbox(key), registry));
+        key, _ -> new ArrivedFiles(key, new ArrivalLog(arrivalLogs, key), inbox(key), registry));
   }
 
   StationQuota quota(SourceKey key) {
@@ -304,7 +303,7 @@ final class PieceStore {
   /** Stores what the receiver lacks of a piece that does not follow the position. */
   Salvage salvage(SourceKey key, PieceOffer offer, PieceHeader header, Manifest.Content piece)
       throws IOException {
-    Path unused = inbox(key).create(quota(key));
+    var _ = inbox(key).create(quota(key));
     if (offer.getContinues() && header.getSegmentsCount() == 1) {
       resumeInterruptedFile(inbox(key), header.getSegments(0));
     }
@@ -381,7 +380,7 @@ final class PieceStore {
       tree.rename(inbox.partialPath(), inbox.path(INTERRUPTED_FILE));
     }
     makeRoom(key, PieceOffer.newBuilder().setSize(PieceFormat.BLOCK_BYTES).build());
-    Path unused = inbox.create(quota(key));
+    var _ = inbox.create(quota(key));
     PieceRecord record = PieceLog.missed(next);
     advance(
         key,
@@ -402,7 +401,7 @@ final class PieceStore {
       quota(key).chargeFile(0);
       inbox(key).failures().add(failure);
       NavigableMap<Long, String> refusals =
-          refusalsBySource.computeIfAbsent(key, unused -> new TreeMap<>());
+          refusalsBySource.computeIfAbsent(key, _ -> new TreeMap<>());
       refusals.put(failure.getLast(), failure.getRefusal());
       if (refusals.size() > REFUSALS_MAX) {
         refusals.pollFirstEntry();

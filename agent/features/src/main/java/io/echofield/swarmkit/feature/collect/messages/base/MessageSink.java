@@ -194,7 +194,7 @@ public final class MessageSink implements Sink {
 
   private void checkRows(SourceKey key) {
     if (store.isPresent()) {
-      Optional<BatchReceipt.Builder> unused = attempt(key, BatchReceiver::receipt);
+      var _ = attempt(key, BatchReceiver::receipt);
     } else {
       registry.recordRows(key, RowStatus.getDefaultInstance());
     }

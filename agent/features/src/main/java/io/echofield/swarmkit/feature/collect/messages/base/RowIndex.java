@@ -157,7 +157,7 @@ final class RowIndex {
   List<MessagePosition> positions(long stream) {
     List<MessagePosition> all = state.getPositionsList();
     return all.stream()
-        .filter(one -> one.getStream() == stream || one.equals(all.get(all.size() - 1)))
+        .filter(one -> one.getStream() == stream || one.equals(all.getLast()))
         .toList();
   }
 

@@ -173,7 +173,7 @@ final class MessageSpool implements ReportRuns, Closeable {
       delete(last);
     } else {
       last.sync(tree);
-      state.setProduced(Math.max(state.getProduced(), intact.get(intact.size() - 1).getClock()));
+      state.setProduced(Math.max(state.getProduced(), intact.getLast().getClock()));
     }
   }
 

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 
 /**
@@ -81,7 +80,7 @@ final class TopicSubscription implements AutoCloseable {
     this.intake = new MessageIntake(spool, brokers.ownTopicPrefixes());
     this.filters = new KnownFilters(tree, source.topics());
     this.broker = brokers.clientSettings(source.broker(), new LinkName("collect"));
-    Future<?> unused = broker.thenRun(wake);
+    var _ = broker.thenRun(wake);
   }
 
   /** Spools the messages that have arrived, and returns what keeps further ones from arriving. */

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -178,7 +177,7 @@ final class TestInbox {
 
   private StationQuota admit() throws IOException {
     StationQuota quota = new StationQuota(disk, "station", () -> Optional.of(quotaBytes), () -> 0);
-    Path unused = inbox().create(quota);
+    var _ = inbox().create(quota);
     return quota;
   }
 

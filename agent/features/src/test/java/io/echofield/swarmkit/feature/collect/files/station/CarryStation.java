@@ -73,7 +73,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
     run(() -> {
       stream.setReceiver(Optional.of(self.roster.base()));
       sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
-      long unused = sender.step();
+      var _ = sender.step();
       afterStep.run();
     });
   }

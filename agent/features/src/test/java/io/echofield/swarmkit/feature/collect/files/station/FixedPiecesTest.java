@@ -37,7 +37,7 @@ class FixedPiecesTest {
             .setSize(++planned)
             .setHeader(
                 PieceHeader.newBuilder()
-                    .setAfter(positions.get(positions.size() - 1))
+                    .setAfter(positions.getLast())
                     .addSegments(
                         FileSegment.newBuilder()
                             .setPath("a".repeat(recordBytes))

@@ -181,7 +181,7 @@ class SourceCargoTest {
     StreamPosition restored = station.stream.chain().confirmed();
     sim.replaceBase();
     SourceInbox inbox = new SourceInbox(sim.base.collected, "station-1", "camera");
-    Path unused =
+    var _ =
         inbox.create(new StationQuota(sim.base.collected, "station-1", Optional::empty, sim::now));
     inbox.advanceTo(restored);
     station.write("b", sim.randomBytes(100));

@@ -67,7 +67,7 @@ final class WrittenFile {
   boolean gone;
 
   String path() {
-    return paths.get(paths.size() - 1);
+    return paths.getLast();
   }
 
   @Override

@@ -107,7 +107,7 @@ class TopicSubscriptionIT {
   private void stepUntil(BooleanSupplier condition) {
     await()
         .until(() -> {
-          Optional<?> unused = subscription.step();
+          var _ = subscription.step();
           return condition.getAsBoolean();
         });
   }
