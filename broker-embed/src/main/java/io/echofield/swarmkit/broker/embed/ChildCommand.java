@@ -87,9 +87,10 @@ final class ChildCommand {
             "-XX:MinHeapSize=8m",
             "-Xmn6m",
             "-Xmx" + HEAP_MEBIBYTES_MAX + "m",
-            // Return free heap to the system.
+            // Return free memory to the system, also that outside the heap.
             "-XX:MinHeapFreeRatio=5",
             "-XX:MaxHeapFreeRatio=15",
+            "-XX:TrimNativeHeapInterval=10000",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
             // The store's cache defaults to 60 % of the heap, too much to restart with 25 MB of
