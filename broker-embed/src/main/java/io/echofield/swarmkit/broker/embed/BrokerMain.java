@@ -66,6 +66,11 @@ final class BrokerMain {
           misses.flush();
           report(agent, ChildProtocol.encodeAnswer(number));
         };
+    long interval = HeapShrinker.INTERVAL_SECONDS;
+    var _ =
+        Daemons.timer("heap")
+            .scheduleWithFixedDelay(
+                HeapShrinker.ofThisProcess(), interval, interval, TimeUnit.SECONDS);
     Daemons.start("agent-watch", () -> processCommands(commands, broker, answer));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));

@@ -90,6 +90,7 @@ final class ChildCommand {
             // Return free memory to the system, also that outside the heap.
             "-XX:MinHeapFreeRatio=5",
             "-XX:MaxHeapFreeRatio=15",
+            "-XX:-ShrinkHeapInSteps",
             "-XX:TrimNativeHeapInterval=10000",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
