@@ -107,6 +107,8 @@ head -c 6M /dev/urandom >$camera/1.jpg
 systemd-run --quiet --unit logger sh -c "while sleep 0.2; do date >>$camera/log; date +%N >$camera/now; done"
 plug own
 await is_mounted
+# The FUSE driver needs a second step for noexec, which must come before the drive is used.
+await pgrep -f 'sync inbox /run/echofield-drives'
 [[ $(is_mounted) == *nosuid,nodev,noexec* ]] || fail "it is mounted as $(is_mounted)"
 expect_signals 'done by echofield'
 systemctl stop logger
