@@ -23,9 +23,12 @@ import javax.net.ssl.SSLException;
  * @param next advice for the operator; empty if the reason includes it
  */
 public record TlsFault(String reason, String next) {
-  /** The JDK's message for a host name mismatch: "No name matching mast found". */
+  /**
+   * The JDK's message for a host name mismatch: "(certificate_unknown) No name matching mast
+   * found".
+   */
   private static final Pattern WRONG_NAME =
-      Pattern.compile("No (subject alternative|name matching).*", Pattern.DOTALL);
+      Pattern.compile("(\\(\\w+\\) )?No (subject alternative|name matching).*", Pattern.DOTALL);
 
   /** The JDK's message for an alert, with its name in RFC 8446, section 6. */
   private static final Pattern ALERT = Pattern.compile(".*Received fatal alert: (\\w+)");
