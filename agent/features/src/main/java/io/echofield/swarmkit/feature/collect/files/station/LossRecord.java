@@ -44,6 +44,7 @@ final class LossRecord {
   private List<FileLoss> losses;
   private List<FileLoss> lossesInBothSlots = List.of();
   private boolean hasReceipt;
+  private boolean hasLinkReceipt;
   private boolean unsaved;
 
   /** {@code newId} identifies the record if there is none yet. */
@@ -129,7 +130,7 @@ final class LossRecord {
     } else if (isEmpty || (hasOwnSighting && precedesRestore)) {
       // No hash of its content identifies an empty file, which may have been in a piece too.
       state.addLostHashes(gone.sightingHash(key));
-    } else if (hasOwnSighting && !hasReceipt) {
+    } else if (hasOwnSighting && !hasLinkReceipt) {
       state.addHashesAtStart(gone.sightingHash(key));
     }
     if (hasOwnSighting && gone.packedHash().isEmpty() && !precedesRestore) {
@@ -201,8 +202,20 @@ final class LossRecord {
   void onReceipt(long foundFiles) {
     hasReceipt = true;
     if (state.hasMissingAtStart() || state.getFoundFiles() != foundFiles) {
-      state.addLosses(state.getMissingAtStart()).clearMissingAtStart().clearHashesAtStart();
+      state.addLosses(state.getMissingAtStart()).clearMissingAtStart();
       state.setFoundFiles(foundFiles);
+      save();
+    }
+  }
+
+  /**
+   * Stops naming the deleted files that were in no piece. A carrier's receipt does not allow that:
+   * it may be older than a restore of the station, which has then forgotten its latest pieces.
+   */
+  void onLinkReceipt() {
+    hasLinkReceipt = true;
+    if (state.getHashesAtStartCount() > 0) {
+      state.clearHashesAtStart();
       save();
     }
   }

@@ -88,6 +88,7 @@ final class ReceiptHandler {
   /** Applies a verified receipt that has a position, and answers the latest report over a link. */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
     apply(receiver, receipt);
+    files.losses().onLinkReceipt();
     tracker.deleter().ifPresent(deleter -> deleter.onReceipt(Long.MAX_VALUE));
   }
 

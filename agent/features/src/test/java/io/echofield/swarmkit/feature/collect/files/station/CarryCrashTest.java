@@ -273,6 +273,11 @@ class CarryCrashTest {
     alsoIfSmallFilesOvertakeLargeOnes(4_300_103);
   }
 
+  @Test
+  void aReceiptFromBeforeAStationsRestoreHidesNoArrival() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(5_100_251);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
