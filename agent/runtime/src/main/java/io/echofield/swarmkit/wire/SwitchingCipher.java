@@ -35,6 +35,8 @@ final class SwitchingCipher extends CipherSpi {
   /** The start of a message that may still go to the library. */
   private Optional<Start> start = Optional.empty();
 
+  private boolean encrypts;
+
   /** Whether a record has been encrypted with the current nonce. */
   private boolean isNonceUsed;
 
@@ -75,7 +77,7 @@ final class SwitchingCipher extends CipherSpi {
       throws InvalidKeyException, InvalidAlgorithmParameterException {
     start = Optional.empty();
     jdk.init(mode, key, nonce, random);
-    isNonceUsed = false;
+    onNewNonce(mode);
     associated.reset();
     start = nonce instanceof IvParameterSpec ? Optional.of(new Start(mode, key, nonce)) : start;
   }
@@ -85,13 +87,18 @@ final class SwitchingCipher extends CipherSpi {
       throws InvalidKeyException, InvalidAlgorithmParameterException {
     start = Optional.empty();
     jdk.init(mode, key, nonce, random);
-    isNonceUsed = false;
+    onNewNonce(mode);
   }
 
   @Override
   protected void engineInit(int mode, Key key, SecureRandom random) throws InvalidKeyException {
     start = Optional.empty();
     jdk.init(mode, key, random);
+    onNewNonce(mode);
+  }
+
+  private void onNewNonce(int mode) {
+    encrypts = mode == Cipher.ENCRYPT_MODE;
     isNonceUsed = false;
   }
 
@@ -118,7 +125,7 @@ final class SwitchingCipher extends CipherSpi {
     start = Optional.empty();
     int length = cipher.doFinal(in, out);
     // Neither NSS nor the JDK's method for buffers refuses a second message with this nonce.
-    isNonceUsed = message.isPresent() && message.get().mode() == Cipher.ENCRYPT_MODE;
+    isNonceUsed = encrypts;
     return length;
   }
 

@@ -95,6 +95,19 @@ class BulkCryptoTest {
     }
   }
 
+  @Test
+  void aMessageThatCameInPartsUsesUpItsNonce() throws GeneralSecurityException {
+    Cipher writer = Cipher.getInstance(BulkCrypto.CHACHA, SwitchingCipher.provider(missing));
+    writer.init(
+        Cipher.ENCRYPT_MODE, BulkCrypto.chaChaKey(key), new IvParameterSpec(randomBytes(12)));
+    writer.updateAAD(ByteBuffer.allocate(5));
+    writer.update(randomBytes(10));
+    writer.doFinal(ByteBuffer.allocate(10), ByteBuffer.allocate(100));
+
+    assertThatThrownBy(() -> writer.doFinal(ByteBuffer.allocate(10), ByteBuffer.allocate(100)))
+        .isInstanceOf(IllegalStateException.class);
+  }
+
   /** Calls a cipher as the JDK's TLS does. */
   private byte[] inPlace(Cipher cipher, int mode, byte[] nonce, byte[] input)
       throws GeneralSecurityException {
