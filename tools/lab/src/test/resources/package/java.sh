@@ -30,6 +30,8 @@ step 'without a Java that is new enough, nothing starts and no upgrade begins'
 install_java /usr/lib/jvm/a 17.0.15
 install_java /usr/lib/jvm/b 1.8.0_402
 install_java /usr/lib/jvm/c 24
+install_java /usr/lib/jvm/unknown 25
+rm /usr/lib/jvm/unknown/release
 ln -s /usr/lib/jvm/a/bin/java /usr/local/bin/java
 ends 69 'is Java 17.0.15. Install Java 25' "$launcher" version
 ends 78 'Install Java 25' "$launcher" config check --would-start -c service.yaml
