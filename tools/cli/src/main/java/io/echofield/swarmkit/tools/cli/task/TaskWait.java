@@ -259,6 +259,11 @@ public final class TaskWait {
     return task.code().equals(TaskCode.TASK_ARRIVED.word());
   }
 
+  /** Returns the connection for further calls, which is a new one if the agent has restarted. */
+  public AgentCalls agent() {
+    return agent;
+  }
+
   /** Returns the task or group as it is now. */
   public TaskShow currentState() {
     return read(query("task.show"));

@@ -60,7 +60,9 @@ final class Fetch implements AutoCloseable {
 
   private final Globals globals;
   private final TransferOptions options;
-  final AgentCalls agent;
+
+  /** Changes if the agent restarts during a wait. */
+  AgentCalls agent;
 
   /** Handles the {@code task.output} answer of a completed transfer, and returns the exit code. */
   interface ResultHandler {
@@ -234,6 +236,7 @@ final class Fetch implements AutoCloseable {
           .filter(transfer -> transfer.status().isDoneOrFailed() && transfer.arrived().isEmpty())
           .ifPresent(transfer -> silence.update(transfer.node(), true));
     }
+    agent = task.agent();
     return output;
   }
 
