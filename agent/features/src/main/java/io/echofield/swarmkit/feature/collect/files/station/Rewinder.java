@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * Not thread-safe.
  */
 final class Rewinder {
+  /** Longer than the pause between two scans of an ordinary folder. */
+  private static final long RESCAN_MILLIS = 60_000;
+
   private final FolderSetting source;
   private final SourceFiles files;
   private final FileTracker tracker;
@@ -95,8 +98,17 @@ final class Rewinder {
       wasOvertaken |= position.getNumber() > own;
       // If the receiver is not ahead, only its last piece is certainly unknown.
       long first = Math.min(own + 1, position.getNumber());
-      losses.onUnknownPieces(first, position.getNumber(), files.clock().getAsLong());
+      losses.onUnknownPieces(first, position.getNumber(), allFilesSeenMillis());
     }
+  }
+
+  /**
+   * Returns by when the source has seen all files that it has now. One that is renamed before it
+   * has settled looks new, and without an event only the next scan finds it.
+   */
+  private long allFilesSeenMillis() {
+    boolean hasFiles = files.index().tally().waitingFiles() > 0;
+    return files.clock().getAsLong() + (hasFiles ? source.settleMillis() + RESCAN_MILLIS : 0);
   }
 
   /**

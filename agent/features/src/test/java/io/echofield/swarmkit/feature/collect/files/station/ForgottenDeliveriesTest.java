@@ -51,6 +51,18 @@ class ForgottenDeliveriesTest extends SourceStory {
     assertThat(lossesOnBase()).containsExactly("FORMER_DISK 2 2..3");
   }
 
+  @Test
+  void aFileThatIsRenamedWithoutAnEventBeforeItSettlesAgainIsNotAmongThem() {
+    restoreStation(false);
+    sim.run(10);
+    sim.folder.move("c", "renamed");
+    reconnect();
+
+    sim.replaceBase();
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("FORMER_DISK 2 2..3");
+  }
+
   @ParameterizedTest(name = "data folder kept: {0}")
   @ValueSource(booleans = {false, true})
   void aLaterRestoreCountsThemOnceUntilANewerBackupIsPutBack(boolean keepsDataFolder) {
