@@ -66,12 +66,12 @@ final class BrokerMain {
           misses.flush();
           report(agent, ChildProtocol.encodeAnswer(number));
         };
+    ScheduledExecutorService upkeep = Daemons.timer("upkeep");
     long interval = HeapShrinker.INTERVAL_SECONDS;
     var _ =
-        Daemons.timer("heap")
-            .scheduleWithFixedDelay(
-                HeapShrinker.ofThisProcess(), interval, interval, TimeUnit.SECONDS);
-    Daemons.start("agent-watch", () -> processCommands(commands, broker, answer));
+        upkeep.scheduleWithFixedDelay(
+            HeapShrinker.ofThisProcess(), interval, interval, TimeUnit.SECONDS);
+    Daemons.start("agent-watch", () -> processCommands(commands, broker, answer, upkeep));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));
     } catch (BrokerException e) {
@@ -98,12 +98,15 @@ final class BrokerMain {
    *
    * <p>Without an agent, the process halts immediately, as if it had been killed. Its files survive
    * that, and a restarted agent finds the port and folder free.
+   *
+   * @param evictions runs them on another thread, because they block on broker startup and client
+   *     disconnects, and new accounts must take effect immediately
    */
   private static void processCommands(
-      InputStream commands, InProcessBroker broker, LongConsumer answer) {
-    // Evictions block on broker startup and client disconnects. Run them on a separate thread, so
-    // that new accounts take effect immediately.
-    ScheduledExecutorService evictions = Daemons.timer("evictions");
+      InputStream commands,
+      InProcessBroker broker,
+      LongConsumer answer,
+      ScheduledExecutorService evictions) {
     // Evict once more when every client of a previously killed broker has reconnected or its
     // session has expired.
     var _ =
