@@ -16,6 +16,11 @@ import java.security.MessageDigest;
  * doubles until there are at most 1,024 pieces.
  */
 public record Manifest(long size, Bytes hashes) {
+  /**
+   * From this size on, hashing a file must hold up no other. An SD card takes about six seconds.
+   */
+  public static final long LARGE_FILE_BYTES = 256L << 20;
+
   private static final int HASH_BYTES = 32;
   private static final int PIECE_BYTES_MIN = 128 * 1_024;
   private static final int PIECES_MAX = 1_024;

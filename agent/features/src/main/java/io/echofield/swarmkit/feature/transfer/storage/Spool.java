@@ -86,7 +86,11 @@ public final class Spool {
     if (transfer.isInput()) {
       return inputName(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
     }
-    return transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : "");
+    return attemptName(transfer) + (transfer.isText() ? ".gz" : "");
+  }
+
+  private static String attemptName(Transfer transfer) {
+    return transfer.task().id() + "-" + transfer.attempt();
   }
 
   public Path fetchedPath(Transfer transfer) {
@@ -189,7 +193,7 @@ public final class Spool {
   }
 
   private static String snapshotName(Transfer fetch) {
-    return fetch.task().id() + "-" + fetch.attempt() + ".copy";
+    return attemptName(fetch) + ".copy";
   }
 
   /** Returns the snapshot that this node sends for a fetch. */
@@ -217,13 +221,44 @@ public final class Spool {
     }
   }
 
+  /** Keeps the manifest of a file that is sent without a snapshot, until its task ends. */
+  public void saveManifest(Transfer fetch, String version, Manifest manifest) {
+    try (FileTree tree = open()) {
+      overwrite(
+          tree, manifestName(fetch), manifestHeader(version, manifest).concat(manifest.hashes()));
+      tree.syncFolder("");
+    } catch (IOException e) {
+      // After a restart, the file is read again.
+    }
+  }
+
+  /** Returns the saved manifest; empty if it is damaged, or of another version of the file. */
+  public Optional<Manifest> savedManifest(Transfer fetch, String version, long size) {
+    try {
+      Bytes saved = folder.read(manifestName(fetch), RECORD_BYTES_MAX).orElse(Bytes.EMPTY);
+      int start = Math.max(0, saved.size() - Manifest.hashesBytes(size));
+      return Optional.of(new Manifest(size, saved.slice(start, saved.size())))
+          .filter(manifest -> manifestHeader(version, manifest).equals(saved.slice(0, start)));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Bytes manifestHeader(String version, Manifest manifest) {
+    return manifest.id().concat(Bytes.copyOf(version.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static String manifestName(Transfer fetch) {
+    return attemptName(fetch) + ".manifest";
+  }
+
   /** Returns the pack that this node sends for a fetch. */
   public Manifest.Content pack(Transfer fetch) {
     return folder.content(packName(fetch));
   }
 
   private static String packName(Transfer fetch) {
-    return fetch.task().id() + "-" + fetch.attempt() + ".pack";
+    return attemptName(fetch) + ".pack";
   }
 
   /**

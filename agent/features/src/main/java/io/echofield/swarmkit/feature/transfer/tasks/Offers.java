@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -55,6 +56,7 @@ public final class Offers implements AutoCloseable {
   private final Worker textExecutor = new Worker("transfer-texts", () -> {});
 
   private final Worker fileExecutor = new Worker("transfer-hashes", () -> {});
+  private final Worker largeFileExecutor = new Worker("transfer-large", () -> {});
 
   private final Map<TaskKey, Fetch> fetches = new ConcurrentHashMap<>();
 
@@ -137,11 +139,35 @@ public final class Offers implements AutoCloseable {
     } else if (!transfer.isText() || textsBytes() < TEXTS_BYTES_MAX) {
       FutureTask<Source> task = new FutureTask<>(() -> prepareContent(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));
-      (transfer.isText() ? textExecutor : fileExecutor)
-          .execute(() -> {
+      execute(
+          transfer,
+          () -> {
             task.run();
             onPrepared.accept(preparedSource(transfer.key()));
           });
+    }
+  }
+
+  private void execute(Transfer transfer, Runnable preparation) {
+    if (transfer.isText()) {
+      textExecutor.execute(preparation);
+      return;
+    }
+    // The caller must not ask for the size itself, because the file's disk may hang.
+    fileExecutor.execute(() -> {
+      if (isLargeFile(transfer)) {
+        largeFileExecutor.execute(preparation);
+      } else {
+        preparation.run();
+      }
+    });
+  }
+
+  private boolean isLargeFile(Transfer fetch) {
+    try (FileChannel file = folders.read(fetch.parameter(Transfer.PATH))) {
+      return file.size() >= Manifest.LARGE_FILE_BYTES;
+    } catch (IOException | RuntimeException e) {
+      return false; // It is a folder, or the preparation reports the same failure.
     }
   }
 
@@ -234,8 +260,22 @@ public final class Offers implements AutoCloseable {
             transfer, copied.get(), copied.get().id(), spool.snapshot(transfer), attributes);
       }
     }
-    Manifest manifest = Manifest.of(file.size(), Manifest.readable(file));
+    Manifest manifest = hashInPlace(transfer, Path.of(path), file);
     return new Source(transfer, manifest, manifest.id(), Manifest.readable(file), attributes);
+  }
+
+  /** A station that is switched off between stops reads an unchanged file only once. */
+  private Manifest hashInPlace(Transfer fetch, Path path, FileChannel file) throws IOException {
+    String version =
+        new TreeMap<>(Files.readAttributes(path, "unix:ctime,lastModifiedTime")).toString();
+    long size = file.size();
+    Optional<Manifest> saved = spool.savedManifest(fetch, version, size);
+    if (saved.isPresent()) {
+      return saved.get();
+    }
+    Manifest manifest = Manifest.of(size, Manifest.readable(file));
+    spool.saveManifest(fetch, version, manifest);
+    return manifest;
   }
 
   /**
@@ -248,7 +288,6 @@ public final class Offers implements AutoCloseable {
       Manifest manifest = spool.takeSnapshot(transfer, size, Manifest.readable(file));
       return Optional.of(manifest).filter(Manifest.of(size, Manifest.readable(file))::equals);
     } catch (IOException e) {
-
       return Optional.empty();
     }
   }
@@ -305,6 +344,7 @@ public final class Offers implements AutoCloseable {
   public void close() {
     textExecutor.close();
     fileExecutor.close();
+    largeFileExecutor.close();
     release(any -> true);
   }
 }

@@ -20,6 +20,8 @@ import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
 import io.echofield.swarmkit.feature.transfer.storage.StoredPuts;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
@@ -27,13 +29,18 @@ import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -89,8 +96,12 @@ class FetchTest {
   }
 
   private Transfer fetch(int number) {
+    return fetch(number, file);
+  }
+
+  private Transfer fetch(int number, Path path) {
     return new Transfer(
-        node.put(number, node.signer().author(), file, Bytes.EMPTY, 0).task(), TransferKind.GET);
+        node.put(number, node.signer().author(), path, Bytes.EMPTY, 0).task(), TransferKind.GET);
   }
 
   private void startSource() throws IOException {
@@ -176,6 +187,62 @@ class FetchTest {
     startSource();
 
     assertFetches(OTHER_CONTENT);
+  }
+
+  @Test
+  @Needs.Time
+  @Gate
+  void aSmallFileDoesNotWaitForALargeOne() throws IOException {
+    Path large = sparseFile(Manifest.LARGE_FILE_BYTES);
+    Semaphore largeMayEnd = new Semaphore(0);
+    try {
+      offers.prepare(fetch(2, large), source -> largeMayEnd.acquireUninterruptibly());
+      offers.prepare(fetch(3), source -> {});
+
+      await().until(() -> offers.preparedSource(fetch(3).key()).isPresent());
+      await().until(() -> offers.preparedSource(fetch(2).key()).isPresent());
+    } finally {
+      largeMayEnd.release();
+    }
+  }
+
+  @Test
+  @Needs.Time
+  @Gate
+  void afterARestartAFileWithoutASnapshotIsReadAgainOnlyIfItHasChanged() throws Exception {
+    long size = Spool.SNAPSHOT_BYTES_MAX + 1L;
+    Path large = sparseFile(size);
+    Transfer inPlace = fetch(2, large);
+    assertThat(bytesReadAfterRestart(inPlace)).isGreaterThanOrEqualTo(size);
+    Manifest first = offers.preparedSource(inPlace.key()).orElseThrow().manifest();
+
+    assertThat(bytesReadAfterRestart(inPlace)).isLessThan(size / 10);
+    assertThat(offers.preparedSource(inPlace.key())).map(Offers.Source::manifest).contains(first);
+
+    FileTime modified = Files.getLastModifiedTime(large);
+    Files.write(large, CONTENT.toArray(), StandardOpenOption.WRITE);
+    Files.setLastModifiedTime(large, modified);
+    assertThat(bytesReadAfterRestart(inPlace)).isGreaterThanOrEqualTo(size);
+    assertThat(offers.preparedSource(inPlace.key()).orElseThrow().manifest()).isNotEqualTo(first);
+  }
+
+  private Path sparseFile(long size) throws IOException {
+    Path path = file.resolveSibling("large");
+    try (RandomAccessFile large = new RandomAccessFile(path.toFile(), "rw")) {
+      large.setLength(size);
+    }
+    return path;
+  }
+
+  /** Returns the kernel's count for the thread that has prepared a fetch. */
+  private long bytesReadAfterRestart(Transfer transfer) throws Exception {
+    stopSource();
+    startSource();
+    FutureTask<String> counts =
+        new FutureTask<>(() -> Files.readAllLines(Path.of("/proc/thread-self/io")).getFirst());
+    offers.prepare(transfer, source -> counts.run());
+    await().until(counts::isDone);
+    return Long.parseLong(counts.get().substring("rchar: ".length()));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
@@ -128,7 +129,7 @@ public final class FolderInput implements SourceInput {
             watch,
             clocks,
             random.nextLong() | 1,
-            LargeFiles.BYTES_MIN,
+            Manifest.LARGE_FILE_BYTES,
             random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));

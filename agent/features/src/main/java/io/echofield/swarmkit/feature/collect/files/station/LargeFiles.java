@@ -26,9 +26,6 @@ import java.util.function.Predicate;
  * results outlive a restart. Not thread-safe.
  */
 final class LargeFiles {
-  /** An SD card reads this much in about six seconds. */
-  static final long BYTES_MIN = 256L << 20;
-
   /** Further files are read when their turn comes. */
   private static final int COUNT_MAX = 256;
 

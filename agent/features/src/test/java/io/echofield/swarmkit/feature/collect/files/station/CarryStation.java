@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.Source;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
@@ -22,7 +23,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
   boolean linkUp;
 
   /** Applies from the next start. */
-  long largeBytes = LargeFiles.BYTES_MIN;
+  long largeBytes = Manifest.LARGE_FILE_BYTES;
 
   FolderStream stream;
   FileSource sender;

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
@@ -53,7 +54,7 @@ class CollectCrashTest {
   private final Set<Runnable> sideBackups = new HashSet<>();
 
   private boolean isLogComplete = true;
-  private long largeBytes = LargeFiles.BYTES_MIN;
+  private long largeBytes = Manifest.LARGE_FILE_BYTES;
 
   static LongStream seeds() {
     return Sizes.seeds("collect.seeds", 40, 1_000);

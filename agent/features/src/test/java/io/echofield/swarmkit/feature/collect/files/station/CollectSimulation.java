@@ -12,6 +12,7 @@ import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedProcess;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
@@ -61,7 +62,7 @@ final class CollectSimulation extends SimulatedPieces {
   boolean sourceRemoved;
   long sentNotes;
   long wallOffsetMillis;
-  long largeBytes = LargeFiles.BYTES_MIN;
+  long largeBytes = Manifest.LARGE_FILE_BYTES;
 
   /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
   boolean keepsRegistry;

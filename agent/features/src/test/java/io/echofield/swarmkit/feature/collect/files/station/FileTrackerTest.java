@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.FileSegment;
@@ -41,7 +42,7 @@ class FileTrackerTest {
             state,
             List.of(),
             1,
-            LargeFiles.BYTES_MIN,
+            Manifest.LARGE_FILE_BYTES,
             () -> now);
     index = files.index();
     tracker = new FileTracker(source, files);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.clock.SimulatedClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -35,7 +36,7 @@ class ShortWakesTest {
             path -> true,
             clocks,
             1,
-            LargeFiles.BYTES_MIN,
+            Manifest.LARGE_FILE_BYTES,
             random)) {
       for (long end = stream.now() + 240_000; stream.now() < end; ) {
         stream.advance();
