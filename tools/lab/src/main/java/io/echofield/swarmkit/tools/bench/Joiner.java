@@ -155,6 +155,10 @@ final class Joiner implements Benchmark {
                   retained,
                   broker,
                   emptyBrokerBytes);
+          Wait.until(
+              "both have the other's record",
+              CONVERGE_MILLIS_MAX,
+              () -> FieldNode.areSettled(joiner, holder));
           long held = FieldNode.requireEqualTasks(holder, joiner).count();
           if (held != tasks) {
             throw new IOException(Texts.format("expected %d tasks, but found %d", tasks, held));

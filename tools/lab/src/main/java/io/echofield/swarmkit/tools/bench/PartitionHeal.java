@@ -92,8 +92,7 @@ final class PartitionHeal implements Benchmark {
         FieldNode b = swarm.start("b", broker, right)) {
       Wait.until(
           "the nodes reach each other", CONNECT_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
-      Wait.until(
-          "the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
+      Wait.until("the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.areSettled(a, b));
       left.cut();
       right.cut();
       Wait.until(

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -133,8 +134,23 @@ public final class FieldNode implements MeasuredProgram {
   /** Returns a hash over all tasks, and their number. */
   public Tasks tasks() throws IOException {
     AnswerFields answer = call("ledger.hash", Map.of());
-    int records = call("task.list", Map.of("action", "swarm-settings-part")).docs("tasks").size();
-    return new Tasks(answer.text("ledger"), answer.number("tasks") - records);
+    return new Tasks(answer.text("ledger"), answer.number("tasks") - recordAuthors().size());
+  }
+
+  private List<String> recordAuthors() throws IOException {
+    return call("task.list", Map.of("action", InternalTasks.RECORD.text())).docs("tasks").stream()
+        .map(row -> row.text("creator"))
+        .toList();
+  }
+
+  /**
+   * Whether two agents store the same entries, and will add none by themselves. Each writes a
+   * record of its installation after its first start, which can take seconds on a busy machine.
+   */
+  public static boolean areSettled(FieldNode a, FieldNode b) throws IOException {
+    return haveSameEntries(a, b)
+        && a.recordAuthors().containsAll(List.of(a.name, b.name))
+        && haveSameEntries(a, b);
   }
 
   /** A hash over all tasks of a ledger, and their number without the members' own records. */
