@@ -51,7 +51,7 @@ public final class AgentChoice {
       throw notRunning(globals);
     }
     if (running.isPresent()) {
-      return calls(running.get(), globals.timeoutMillis());
+      return follow(running.get(), globals.timeoutMillis());
     }
     return openStore(
         globals,
@@ -257,11 +257,19 @@ public final class AgentChoice {
 
   /** Connects to the agent that runs on the given data folder, if there is one. */
   public static Optional<AgentCalls> find(Path dataDir) {
-    return runningAgents().find(Optional.empty(), Optional.of(dataDir)).stream()
-        .findFirst()
-        .map(agent -> calls(agent, DEMO_TIMEOUT_MILLIS));
+    return runningOn(dataDir).map(agent -> calls(agent, DEMO_TIMEOUT_MILLIS));
   }
 
+  private static Optional<RunningAgent> runningOn(Path dataDir) {
+    return runningAgents().find(Optional.empty(), Optional.of(dataDir)).stream().findFirst();
+  }
+
+  private static AgentCalls follow(RunningAgent first, int timeoutMillis) {
+    return new ReconnectingCalls(
+        first, () -> runningOn(first.dataDir()), agent -> calls(agent, timeoutMillis));
+  }
+
+  /** Connects to one run of an agent: the calls fail once it has restarted. */
   public static AgentCalls calls(RunningAgent agent, int timeoutMillis) {
     try {
       return withTaskDeduplication(agent.calls(timeoutMillis), agent.dataDir());
@@ -534,7 +542,7 @@ public final class AgentChoice {
         // The store is in use: an agent is starting, and will soon accept calls.
         Optional<RunningAgent> started = findRunning(globals);
         if (started.isPresent()) {
-          return calls(started.get(), globals.timeoutMillis());
+          return follow(started.get(), globals.timeoutMillis());
         } else if (!e.isHeld() || System.nanoTime() - endNanos > 0) {
           throw new Failure(e);
         }

@@ -12,16 +12,15 @@ import io.echofield.swarmkit.api.task.TaskLive;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
-import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.remedy.host.OneLine;
-import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.RestartWait;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
@@ -30,9 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Waits for a task or group to end. Prints the result to standard output and the reasons for
@@ -49,11 +48,11 @@ public final class TaskWait {
   private final String id;
   private final Duration restartTimeout;
   private final SilenceReport silence;
-  private AgentCalls agent;
+  private final AgentCalls agent;
   private long lastPresenceCheckNanos = System.nanoTime();
 
   public TaskWait(Globals globals, AgentCalls agent, String id) {
-    this(globals, agent, id, Duration.ofMinutes(2));
+    this(globals, agent, id, RestartWait.TIMEOUT);
   }
 
   /**
@@ -75,7 +74,7 @@ public final class TaskWait {
   public int awaitEnd() {
     ApiAnswer first = query("task.show");
     return read(first).machines().isPresent()
-        ? awaitGroupEnd(first, (any, answer) -> answer)
+        ? awaitGroupEnd(first, UnaryOperator.identity())
         : print(
             pollUntil(
                 task -> isFinished(task.row()),
@@ -149,27 +148,23 @@ public final class TaskWait {
     return false;
   }
 
-  /**
-   * Like {@link #awaitEnd}, for a group. {@code decorator} may extend each answer using the current
-   * agent connection.
-   */
-  public int awaitGroupEnd(BiFunction<AgentCalls, ApiAnswer, ApiAnswer> decorator) {
+  /** Like {@link #awaitEnd}, for a group. {@code decorator} may extend each answer. */
+  public int awaitGroupEnd(UnaryOperator<ApiAnswer> decorator) {
     return awaitGroupEnd(query("task.show"), decorator);
   }
 
-  private int awaitGroupEnd(
-      ApiAnswer first, BiFunction<AgentCalls, ApiAnswer, ApiAnswer> decorator) {
+  private int awaitGroupEnd(ApiAnswer first, UnaryOperator<ApiAnswer> decorator) {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
     for (int polls = 1; isUnderWay(read(answer)); polls++) {
       long pause = Backoff.delayMillis(polls, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
-      TaskShow group = read(decorator.apply(agent, answer));
+      TaskShow group = read(decorator.apply(answer));
       progress.show(group, pause == POLL_MILLIS_MAX);
       // Poll large groups less often: the agent reads every task for each answer.
       sleep(pause + group.allMachines().size());
       answer = query("task.show");
     }
-    return progress.finish(decorator.apply(agent, answer));
+    return progress.finish(decorator.apply(answer));
   }
 
   private static boolean isUnderWay(TaskShow group) {
@@ -259,11 +254,6 @@ public final class TaskWait {
     return task.code().equals(TaskCode.TASK_ARRIVED.word());
   }
 
-  /** Returns the connection for further calls, which is a new one if the agent has restarted. */
-  public AgentCalls agent() {
-    return agent;
-  }
-
   /** Returns the task or group as it is now. */
   public TaskShow currentState() {
     return read(query("task.show"));
@@ -284,30 +274,12 @@ public final class TaskWait {
   }
 
   private ApiAnswer call(String call, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.call(call, arguments);
-    if (answer.exit() == Exit.DENIED) {
-      // An agent that has restarted between two calls has the same port, but a new token.
-      answer = callAgain(call, arguments).orElse(answer);
-    }
-    if (answer.exit() == Exit.UNAVAILABLE) {
-      HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
-    }
-    long end = System.nanoTime() + restartTimeout.toNanos();
-    while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
-      sleep(POLL_MILLIS_MAX);
-      answer = callAgain(call, arguments).orElse(answer);
-    }
+    ApiAnswer answer =
+        RestartWait.repeat(globals, restartTimeout, () -> agent.call(call, arguments));
     if (answer.isError()) {
       throw waitFailure(answer.exit(), answer.text("error"));
     }
     return answer;
-  }
-
-  /** Calls the agent that runs now; empty if none does. */
-  private Optional<ApiAnswer> callAgain(String call, Map<String, Object> arguments) {
-    Optional<RunningAgent> next = AgentChoice.findRunning(globals);
-    next.ifPresent(found -> agent = AgentChoice.calls(found, globals.timeoutMillis()));
-    return next.map(found -> agent.call(call, arguments));
   }
 
   private Failure waitFailure(int exit, String why) {

@@ -29,6 +29,7 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.RestartWait;
 import io.echofield.swarmkit.tools.cli.task.SilenceReport;
 import io.echofield.swarmkit.tools.cli.task.TaskWait;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -60,9 +61,7 @@ final class Fetch implements AutoCloseable {
 
   private final Globals globals;
   private final TransferOptions options;
-
-  /** Changes if the agent restarts during a wait. */
-  AgentCalls agent;
+  final AgentCalls agent;
 
   /** Handles the {@code task.output} answer of a completed transfer, and returns the exit code. */
   interface ResultHandler {
@@ -96,6 +95,12 @@ final class Fetch implements AutoCloseable {
 
   AnswerFields call(String name, Map<String, Object> arguments) {
     return AnswerPrinter.check(agent.call(name, arguments));
+  }
+
+  /** Like {@link #call}, but waits for an agent that restarts. */
+  private AnswerFields repeatableCall(String name, Map<String, Object> arguments) {
+    return AnswerPrinter.check(
+        RestartWait.repeat(globals, RestartWait.TIMEOUT, () -> agent.call(name, arguments)));
   }
 
   /** Adds the transfer task, or reuses an identical open one, and waits for it. */
@@ -176,7 +181,7 @@ final class Fetch implements AutoCloseable {
    */
   void deleteNodeCopy(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
-      var _ = call("file.forget", Map.of("id", output.id()));
+      var _ = repeatableCall("file.forget", Map.of("id", output.id()));
     }
   }
 
@@ -236,7 +241,6 @@ final class Fetch implements AutoCloseable {
           .filter(transfer -> transfer.status().isDoneOrFailed() && transfer.arrived().isEmpty())
           .ifPresent(transfer -> silence.update(transfer.node(), true));
     }
-    agent = task.agent();
     return output;
   }
 
@@ -423,7 +427,7 @@ final class Fetch implements AutoCloseable {
 
   /** Reads at most {@code length} bytes of a fetched file. */
   FileRead read(String id, long offset, long length) {
-    return call(
+    return repeatableCall(
             "file.read",
             Map.of("id", id, "offset", offset, "length", length, FileRead.BINARY, true))
         .as(FileRead.class);

@@ -416,11 +416,11 @@ public final class FilePutCommand extends Subcommand {
     if (exit == Exit.FAILED) {
       TaskShow shown = task.currentState();
       if (shown.machines().isEmpty() && shown.row().status() == ReportedStatus.FAILED) {
-        acknowledge(task.agent(), shown.row().target(), shown.row().id());
+        acknowledge(agent, shown.row().target(), shown.row().id());
       }
       shown.allMachines().stream()
           .filter(one -> one.status() == ReportedStatus.FAILED)
-          .forEach(one -> one.id().ifPresent(own -> acknowledge(task.agent(), one.node(), own)));
+          .forEach(one -> one.id().ifPresent(own -> acknowledge(agent, one.node(), own)));
     }
     return exit;
   }

@@ -144,7 +144,8 @@ public final class UpgradeCommand extends Subcommand {
       printNote(
           "The roll continues after Ctrl-C: echofield task show %s --wait",
           List.of(id.substring(0, 8)));
-      return new TaskWait(globals, agent, id, RESTART_TIMEOUT).awaitGroupEnd(this::withVersions);
+      return new TaskWait(globals, agent, id, RESTART_TIMEOUT)
+          .awaitGroupEnd(shown -> withVersions(agent, shown));
     }
   }
 
