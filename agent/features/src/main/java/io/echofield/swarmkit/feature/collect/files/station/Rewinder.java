@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  * Not thread-safe.
  */
 final class Rewinder {
-  /** Longer than the pause between two scans of an ordinary folder. */
+  /**
+   * Longer than the pause between two scans of an ordinary folder. Waiting for the next scan of a
+   * large one could hide a loss for hours, so there the count may be too high instead.
+   */
   private static final long RESCAN_MILLIS = 60_000;
 
   private final FolderSetting source;
