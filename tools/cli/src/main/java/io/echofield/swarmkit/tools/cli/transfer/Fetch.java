@@ -97,10 +97,8 @@ final class Fetch implements AutoCloseable {
     return AnswerPrinter.check(agent.call(name, arguments));
   }
 
-  /** Like {@link #call}, but waits for an agent that restarts. */
-  private AnswerFields repeatableCall(String name, Map<String, Object> arguments) {
-    return AnswerPrinter.check(
-        RestartWait.repeat(globals, RestartWait.TIMEOUT, () -> agent.call(name, arguments)));
+  private ApiAnswer callAcrossRestart(String name, Map<String, Object> arguments) {
+    return RestartWait.repeat(globals, RestartWait.TIMEOUT, () -> agent.call(name, arguments));
   }
 
   /** Adds the transfer task, or reuses an identical open one, and waits for it. */
@@ -181,7 +179,8 @@ final class Fetch implements AutoCloseable {
    */
   void deleteNodeCopy(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
-      var _ = repeatableCall("file.forget", Map.of("id", output.id()));
+      // An error is ignored: the file is saved, and the node deletes old copies itself.
+      var _ = callAcrossRestart("file.forget", Map.of("id", output.id()));
     }
   }
 
@@ -427,10 +426,9 @@ final class Fetch implements AutoCloseable {
 
   /** Reads at most {@code length} bytes of a fetched file. */
   FileRead read(String id, long offset, long length) {
-    return repeatableCall(
-            "file.read",
-            Map.of("id", id, "offset", offset, "length", length, FileRead.BINARY, true))
-        .as(FileRead.class);
+    Map<String, Object> arguments =
+        Map.of("id", id, "offset", offset, "length", length, FileRead.BINARY, true);
+    return AnswerPrinter.check(callAcrossRestart("file.read", arguments)).as(FileRead.class);
   }
 
   /** Copies a fetched file out of the node, and returns its size. */
