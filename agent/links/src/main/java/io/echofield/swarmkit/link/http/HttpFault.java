@@ -94,7 +94,7 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
 
     /** Whether the failure was a timeout. */
     boolean isTimeout() {
-      return getCause() instanceof HttpTimeoutException || getCause() instanceof TimeoutException;
+      return HttpFault.isTimeout(getCause());
     }
 
     /** Whether no connection could be made. */
@@ -144,7 +144,7 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
           "the host name of " + endpoint + " is not known",
           "check the name, or the name service of this machine");
     }
-    if (e instanceof HttpConnectTimeoutException || e instanceof HttpTimeoutException) {
+    if (isTimeout(e)) {
       return temporary(
           "no answer from " + endpoint + " in time",
           "check the network between this node and the other one, and the address");
@@ -163,6 +163,11 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
         address.startsWith("http:")
             ? "check that the other node is running; this port may require https://"
             : "check that the other node is running");
+  }
+
+  /** The client's own timeout ends with the headers, so a slow body raises another exception. */
+  private static boolean isTimeout(Throwable e) {
+    return e instanceof HttpTimeoutException || e instanceof TimeoutException;
   }
 
   /** Describes an error status from a web server or proxy, rather than from the hub. */

@@ -11,6 +11,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,12 @@ class HttpFaultTest {
     HttpFault fault = HttpFault.ofStatus(status, Optional.of("https://there"), HUB);
     assertThat(fault.reason()).contains(HUB);
     assertThat(fault.advice()).isNotEmpty();
+  }
+
+  @Test
+  void anAnswerThatStallsIsATimeout() {
+    assertThat(HttpFault.ofCall(new TimeoutException(), HUB, ""))
+        .isEqualTo(HttpFault.ofCall(new HttpConnectTimeoutException("timed out"), HUB, ""));
   }
 
   @Test
