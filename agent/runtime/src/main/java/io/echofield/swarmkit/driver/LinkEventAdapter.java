@@ -106,6 +106,12 @@ final class LinkEventAdapter implements LinkEvents {
   }
 
   @Override
+  public void returned(NodeId peer, long session) {
+    // If this is dropped, the peer's next beacon has the same effect.
+    var _ = offer(now -> new Event.PeerReturned(now, link.name(), peer, session), 0);
+  }
+
+  @Override
   public void published(NodeId node, boolean retained, Bytes health) {
     Optional<HealthDocument> document = HealthJson.document(node, health);
     if (document.isPresent() || health.isEmpty()) {

@@ -50,6 +50,12 @@ public interface LinkEvents {
   void vanished(NodeId node, long session);
 
   /**
+   * Withdraws {@link #vanished}, because the node has continued that session. Only for a link that
+   * has checked the node's identity itself.
+   */
+  default void returned(NodeId node, long session) {}
+
+  /**
    * Delivers a health document that was published under a node's name. Anyone may have written it.
    *
    * @param retained whether the transport stored it, so it may be stale

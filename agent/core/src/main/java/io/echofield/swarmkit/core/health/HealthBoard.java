@@ -519,6 +519,21 @@ public final class HealthBoard {
   }
 
   /**
+   * Ends the suspicion against a peer whose connection was only interrupted.
+   *
+   * @return whether any peer was suspect
+   */
+  public boolean withdrawDisconnectNotice(String name, long session) {
+    List<KnownPeer> suspects =
+        authorsNamed(name).stream()
+            .map(peerByAuthor::get)
+            .filter(peer -> peer.peer().session() == session && peer.suspectSince().isPresent())
+            .toList();
+    suspects.forEach(peer -> put(peer.withoutSuspicion()));
+    return !suspects.isEmpty();
+  }
+
+  /**
    * Forgets a peer at an operator's request. Only a newer beacon brings it back.
    *
    * @return the tombstone to store; empty if the peer was unknown

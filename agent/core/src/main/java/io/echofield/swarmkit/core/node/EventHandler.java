@@ -133,9 +133,20 @@ final class EventHandler implements Event.Visitor {
   public void peerVanished(Event.PeerVanished vanished) {
     if (node.board.onDisconnectNotice(
         vanished.node().text(), vanished.session(), node.now.wallMillis())) {
-      node.engine.announcements().scheduleStatus(node.now.monoMillis());
-      core.relayedNodes.onChanged(node.now);
+      announcePresence();
     }
+  }
+
+  @Override
+  public void peerReturned(Event.PeerReturned returned) {
+    if (node.board.withdrawDisconnectNotice(returned.node().text(), returned.session())) {
+      announcePresence();
+    }
+  }
+
+  private void announcePresence() {
+    node.engine.announcements().scheduleStatus(node.now.monoMillis());
+    core.relayedNodes.onChanged(node.now);
   }
 
   @Override

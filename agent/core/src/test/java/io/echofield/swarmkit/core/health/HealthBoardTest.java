@@ -256,6 +256,19 @@ class HealthBoardTest {
   }
 
   @Test
+  @Shows("T-5")
+  void aPeerThatContinuesItsSessionIsPresentBeforeItsNextBeacon() {
+    offer(1, 5, 1, T, HealthState.OK);
+    board.onDisconnectNotice("node-1", 5, T + 100);
+    assertThat(board.withdrawDisconnectNotice("node-1", 4)).isFalse();
+    assertThat(board.withdrawDisconnectNotice("node-2", 5)).isFalse();
+    assertThat(view(1, T + 200).state()).isEqualTo(PeerState.SUSPECT);
+
+    assertThat(board.withdrawDisconnectNotice("node-1", 5)).isTrue();
+    assertThat(view(1, T + 200).state()).isEqualTo(PeerState.OK);
+  }
+
+  @Test
   void aWillFromBeforeThisNodeStartedIsDatedByTheLastBeacon() {
     board.offer(peer(1, 5, 1, T, Optional.of(report(HealthState.OK))));
     long restarted = T + 100 * KEEP_ALIVE;

@@ -155,13 +155,16 @@ final class Caller {
     silentSinceMillis = nowMillis;
   }
 
-  /**
-   * Whether the caller has just exceeded the idle timeout. Returns true only once per idle period.
-   */
+  /** Returns whether {@link #isTimedOut} has changed since the last check. */
   synchronized boolean checkTimeout(long silentMillisMax, long nowMillis) {
     boolean before = timedOut;
     timedOut = silentMillis(nowMillis) > silentMillisMax + slowTimeoutMillis;
-    return timedOut && !before;
+    return timedOut != before;
+  }
+
+  /** Whether the caller had been idle for too long at the last check. */
+  synchronized boolean isTimedOut() {
+    return timedOut;
   }
 
   /** Returns how long the caller has had no call in progress. */

@@ -64,7 +64,10 @@ final class Callers {
   private volatile BiConsumer<Caller, LongPoll> responder = (caller, held) -> {};
   private volatile Consumer<LongPoll> keepAliveSender = held -> {};
 
-  /** Creates the registry; {@code timeoutListener} is notified of members that time out. */
+  /**
+   * Creates the registry; {@code timeoutListener} is notified of members that time out, and of
+   * those that call again afterwards.
+   */
   Callers(HubAuthenticator authenticator, Consumer<Caller> timeoutListener) {
     this.authenticator = authenticator;
     this.timeoutListener = timeoutListener;

@@ -86,7 +86,7 @@ public final class HttpHub extends RecordingLink {
     this.settings = settings;
     this.self = self;
     this.port = settings.port();
-    this.callers = new Callers(authenticator, this::onCallerTimeout);
+    this.callers = new Callers(authenticator, this::reportPresence);
     this.handler =
         new HubHttpHandler(
             callers,
@@ -293,9 +293,16 @@ public final class HttpHub extends RecordingLink {
     }
   }
 
-  /** Reports a silent member as gone, as an MQTT last will would. */
-  private void onCallerTimeout(Caller caller) {
-    events.vanished(caller.opening.node(), caller.opening.process());
+  /**
+   * Reports a silent member as gone, as an MQTT last will would. If it continues its session, it
+   * does not know of that, and may send no beacon for minutes.
+   */
+  private void reportPresence(Caller caller) {
+    if (caller.isTimedOut()) {
+      events.vanished(caller.opening.node(), caller.opening.process());
+    } else {
+      events.returned(caller.opening.node(), caller.opening.process());
+    }
   }
 
   /** Passes a frame of a caller to the node and then to all other callers. */

@@ -54,6 +54,22 @@ class CallersTest {
   }
 
   @Test
+  void aCallerThatReturnsIsReportedAgain() {
+    Caller caller = caller(1, "hq");
+    callers.add(caller);
+    long late = START + Callers.TIMEOUT_MILLIS + 1;
+    callers.checkTimeouts(late);
+    assertThat(caller.isTimedOut()).isTrue();
+
+    assertThat(caller.tryBeginCall()).isTrue();
+    caller.endCall(late);
+    callers.checkTimeouts(late + 1);
+    callers.checkTimeouts(late + 2);
+    assertThat(missed).containsExactly(caller, caller);
+    assertThat(caller.isTimedOut()).isFalse();
+  }
+
+  @Test
   void aMeteredCallerMayBeSilentForLonger() {
     Caller caller = caller(1, "hq", Optional.of(Listening.FEED));
     callers.add(caller);

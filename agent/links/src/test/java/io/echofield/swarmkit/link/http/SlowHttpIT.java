@@ -44,4 +44,19 @@ class SlowHttpIT extends HttpEnds {
       assertThat(hub.events.vanished()).isEmpty();
     }
   }
+
+  @Test
+  void aCallerThatPausesIsReportedAsBackWithoutANewLogin() throws IOException {
+    Hub hub = new Hub(0);
+    End van = new End("van", hub.link.port(), HubTestKeys.SWARM);
+    await(TIMEOUT).until(() -> van.events.upCount() == 1);
+    van.events.refuse(Integer.MAX_VALUE); // With a full inbox it makes no calls.
+    say(hub.link, "entry");
+    await(TIMEOUT).until(() -> !hub.events.vanished().isEmpty());
+
+    van.events.refuse(0);
+
+    await(TIMEOUT).until(hub.events::returned, hub.events.vanished()::equals);
+    assertThat(van.events.states()).containsExactly("up");
+  }
 }

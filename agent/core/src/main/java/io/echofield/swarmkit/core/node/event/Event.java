@@ -43,6 +43,8 @@ public sealed interface Event {
 
     void peerVanished(PeerVanished vanished);
 
+    void peerReturned(PeerReturned returned);
+
     void healthDocumentReceived(HealthDocumentReceived event);
 
     void checkFinished(CheckFinished event);
@@ -173,6 +175,14 @@ public sealed interface Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.peerVanished(this);
+    }
+  }
+
+  /** A node that was reported as {@link PeerVanished} has continued its session. */
+  record PeerReturned(Now now, LinkName link, NodeId node, long session) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.peerReturned(this);
     }
   }
 
