@@ -2,8 +2,10 @@ package io.echofield.swarmkit.tools.it.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -145,6 +147,22 @@ final class AlertSwarm implements AutoCloseable {
     return SPEAKERS.stream()
         .max(Comparator.comparing(ranks::get, Long::compareUnsigned))
         .orElseThrow();
+  }
+
+  /** Returns how many all-clears both speakers know to have been sent. */
+  long recordedAllClears() {
+    return SPEAKERS.stream().map(nodes::get).mapToLong(AlertSwarm::allClears).min().orElseThrow();
+  }
+
+  private static long allClears(Lab.Node node) {
+    return node
+        .ask("task.list", Map.of("action", AlertTasks.INCIDENT.text()))
+        .docs("tasks")
+        .stream()
+        .map(row -> node.ask("task.show", Map.of("id", row.text("id"))).as(TaskShow.class))
+        .flatMap(incident -> incident.task().remarks().stream())
+        .filter(remark -> remark.text().contains("back "))
+        .count();
   }
 
   private Author author(String name) throws Exception {

@@ -108,7 +108,7 @@ final class StagedIncidents {
     kill("mast-1");
     told("mast-1");
     swarm.start("mast-1");
-    back("mast-1");
+    backAndRecorded("mast-1");
   }
 
   private void power() throws Exception {
@@ -201,7 +201,7 @@ final class StagedIncidents {
     post.mailCable().heal();
     swarm.start("mast-6");
     told("mast-6");
-    back("mast-6");
+    backAndRecorded("mast-6");
   }
 
   private void cut() throws Exception {
@@ -263,6 +263,13 @@ final class StagedIncidents {
     until(() ->
         messages(machine, Message::ends).stream().map(Message::channel).distinct().count()
             == Channel.values().length);
+  }
+
+  /** If the speakers are parted before both have the record, the all-clear is rightly repeated. */
+  private void backAndRecorded(String machine) {
+    long before = swarm.recordedAllClears();
+    back(machine);
+    await(TOLD_MAX).until(() -> swarm.recordedAllClears() > before);
   }
 
   /** Waits; what was in vain shows in the table. */
