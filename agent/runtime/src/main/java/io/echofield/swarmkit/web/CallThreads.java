@@ -46,6 +46,12 @@ public final class CallThreads implements Executor {
   private final int callsMax;
   private final long slowClientTimeoutNanos;
 
+  /**
+   * Threads would inherit the system's loader from the JDK's server. A reload would then lose the
+   * plugins of a program that embeds an agent.
+   */
+  private final ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
+
   @GuardedBy("this")
   private final Deque<Runnable> queue = new ArrayDeque<>();
 
@@ -249,6 +255,7 @@ public final class CallThreads implements Executor {
     CallThread() {
       super(null, null, name, STACK_BYTES);
       setDaemon(true);
+      setContextClassLoader(contextLoader);
     }
 
     @Override

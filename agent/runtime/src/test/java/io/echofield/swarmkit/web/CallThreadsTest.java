@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.testing.Waits;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +32,16 @@ class CallThreadsTest {
     } catch (InterruptedException e) {
       ended.countDown();
     }
+  }
+
+  @Test
+  void aCallHasTheContextClassLoaderOfThePoolsCreator() throws Exception {
+    FutureTask<ClassLoader> call =
+        new FutureTask<>(() -> Thread.currentThread().getContextClassLoader());
+    Thread dispatcher = new Thread(() -> threads.execute(call));
+    dispatcher.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+    dispatcher.start();
+    assertThat(call.get()).isSameAs(Thread.currentThread().getContextClassLoader());
   }
 
   @Test
