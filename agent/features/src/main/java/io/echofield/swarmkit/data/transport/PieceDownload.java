@@ -14,8 +14,6 @@ import java.util.function.Consumer;
 
 /** The download of a piece into a folder. Guarded by the {@link DownloadLoop}. */
 final class PieceDownload extends Download {
-  private static final String PART_FILE = PieceTransport.PIECE_FILE + ".part";
-
   private final PieceTransport.Wanted piece;
   private final Consumer<FetchResult> onEnd;
   private final AtomicBoolean retryRequested = new AtomicBoolean();
@@ -30,7 +28,7 @@ final class PieceDownload extends Download {
     expect(piece.id(), piece.size());
     isNew =
         Files.notExists(piece.folder().resolve(PieceTransport.PIECE_FILE))
-            && Files.notExists(piece.folder().resolve(PART_FILE));
+            && Files.notExists(piece.folder().resolve(PieceTransport.PART_FILE));
   }
 
   @Override
@@ -99,7 +97,7 @@ final class PieceDownload extends Download {
     isNew = false;
     return new PartialFile(
         FileTrees.REAL.open(piece.folder()),
-        PART_FILE,
+        PieceTransport.PART_FILE,
         PieceTransport.PIECE_FILE,
         manifest,
         FileTree.PRIVATE);

@@ -17,6 +17,9 @@ public interface PieceTransport {
   /** The name under which a fetched piece is stored. */
   String PIECE_FILE = "piece";
 
+  /** The name of a piece until all of it has arrived. */
+  String PART_FILE = PIECE_FILE + ".part";
+
   /** The feature that a note is for. Its code is the note's first byte. */
   enum Subject {
     COLLECT(1),

@@ -96,7 +96,7 @@ public interface Sink extends AutoCloseable {
   default void forget(SourceKey key) {}
 
   /** Takes note that the registry has set aside the source of a removed station. */
-  default void onStationRemoved() {}
+  default void onStationRemoved(SourceKey key) {}
 
   @Override
   default void close() {}

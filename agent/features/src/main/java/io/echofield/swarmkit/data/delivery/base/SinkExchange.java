@@ -197,7 +197,7 @@ public final class SinkExchange implements AutoCloseable {
         lastRequests.remove(SourceKey.of(known));
         registry.onStationRemoved(SourceKey.of(known));
         if (!known.getRetired()) {
-          sink.onStationRemoved();
+          sink.onStationRemoved(SourceKey.of(known));
         }
       }
     }

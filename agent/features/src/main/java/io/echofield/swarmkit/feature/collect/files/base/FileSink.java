@@ -313,8 +313,13 @@ public final class FileSink implements Sink {
   }
 
   @Override
-  public void onStationRemoved() {
+  public void onStationRemoved(SourceKey key) {
     hasCheckedPositions = false;
+    try {
+      store.inbox(key).deleteDownload();
+    } catch (IOException e) {
+      // It only takes the room of one piece.
+    }
   }
 
   @Override

@@ -140,6 +140,11 @@ public final class SourceInbox {
     }
   }
 
+  /** Deletes the piece whose download over a link was interrupted. No carrier continues that. */
+  void deleteDownload() throws IOException {
+    tree.delete(path(PieceTransport.PART_FILE));
+  }
+
   /** Returns where the segments of a file that needs several pieces are joined. */
   String partialPath() {
     return path("file.part");

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,18 @@ class ForgottenDeliveriesTest extends SourceStory {
     sim.restoreBase(newer);
     sim.removeStation();
     assertThat(lossesOnBase()).isEmpty();
+  }
+
+  @Test
+  void aRemovedStationLeavesNoInterruptedDownload() {
+    String inbox = ".echofield/station/camera/";
+    sim.collected.put(inbox + "piece.part", Bytes.ofHex("01"), 0);
+    sim.collected.put(inbox + "file.part", Bytes.ofHex("02"), 0);
+    sim.removeStation();
+    assertThat(sim.collected.stat(inbox + "piece.part")).isEmpty();
+    assertThat(sim.collected.stat(inbox + "file.part"))
+        .as("a carrier may have the rest of this file")
+        .isPresent();
   }
 
   @Test
