@@ -149,20 +149,21 @@ final class AlertSwarm implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Returns how many all-clears both speakers know to have been sent. */
-  long recordedAllClears() {
-    return SPEAKERS.stream().map(nodes::get).mapToLong(AlertSwarm::allClears).min().orElseThrow();
+  /** Returns the speakers that lack the record of the all-clear for an incident of one machine. */
+  List<String> speakersUnawareOfEnd(String number) {
+    return SPEAKERS.stream().filter(name -> !knowsEnd(node(name), number)).toList();
   }
 
-  private static long allClears(Lab.Node node) {
+  private static boolean knowsEnd(Lab.Node node, String number) {
     return node
         .ask("task.list", Map.of("action", AlertTasks.INCIDENT.text()))
         .docs("tasks")
         .stream()
         .map(row -> node.ask("task.show", Map.of("id", row.text("id"))).as(TaskShow.class))
-        .flatMap(incident -> incident.task().remarks().stream())
-        .filter(remark -> remark.text().contains("back "))
-        .count();
+        .filter(incident -> number.equals(incident.row().parameters().get("incident")))
+        .anyMatch(incident ->
+            incident.row().parameters().containsKey("over")
+                || incident.task().remarks().stream().anyMatch(one -> one.kind().equals("note")));
   }
 
   private Author author(String name) throws Exception {

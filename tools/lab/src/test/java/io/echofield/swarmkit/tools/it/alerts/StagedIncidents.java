@@ -107,8 +107,7 @@ final class StagedIncidents {
     now().expect("mast-1", 1, 1);
     kill("mast-1");
     told("mast-1");
-    swarm.start("mast-1");
-    backAndRecorded("mast-1");
+    bringBack("mast-1");
   }
 
   private void power() throws Exception {
@@ -199,9 +198,7 @@ final class StagedIncidents {
     kill("mast-6");
     until(() -> !messages("mast-6", Message::begins).isEmpty());
     post.mailCable().heal();
-    swarm.start("mast-6");
-    told("mast-6");
-    backAndRecorded("mast-6");
+    bringBack("mast-6");
   }
 
   private void cut() throws Exception {
@@ -265,11 +262,16 @@ final class StagedIncidents {
             == Channel.values().length);
   }
 
-  /** If the speakers are parted before both have the record, the all-clear is rightly repeated. */
-  private void backAndRecorded(String machine) {
-    long before = swarm.recordedAllClears();
+  /**
+   * Starts a machine, and waits until both speakers know that its return was told. If they are
+   * parted before that, the all-clear is rightly repeated.
+   */
+  private void bringBack(String machine) throws IOException {
+    swarm.start(machine);
+    told(machine);
     back(machine);
-    await(TOLD_MAX).until(() -> swarm.recordedAllClears() > before);
+    String number = messages(machine, Message::ends).getFirst().number();
+    await(TOLD_MAX).until(() -> swarm.speakersUnawareOfEnd(number), List::isEmpty);
   }
 
   /** Waits; what was in vain shows in the table. */
