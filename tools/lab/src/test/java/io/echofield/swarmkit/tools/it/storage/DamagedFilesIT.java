@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedFilesIT {
   private static final String STATION = "station";
   private static final int SECTOR_BYTES = 512;
+  private static final int STORE_BUCKETS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @TempDir Path folder;
@@ -115,7 +116,10 @@ class DamagedFilesIT {
     String pin = BrokerCertificate.loadOrCreate(data(BASE).keys()).pin().base64Url();
     linkStation("mqtts://127.0.0.1:" + port + "?pin=" + pin);
     assertThat(startAndOrder()).isEmpty();
-    assertThat(damageInTurn(BASE, "broker/.*|keys/.*broker\\.p.*", 3)).isEmpty();
+    // One bucket of each store: a broker that hangs on its store is replaced only after 2 minutes.
+    String bucket = "broker/.*_" + random.nextInt(STORE_BUCKETS) + "/.*";
+    assertThat(damageInTurn(BASE, bucket + "|broker/(?!.*_\\d/).*|keys/.*broker\\.p.*", 3))
+        .isEmpty();
   }
 
   /** Returns the damages that stranded the machine. */
