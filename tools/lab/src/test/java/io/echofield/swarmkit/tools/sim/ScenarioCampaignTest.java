@@ -174,6 +174,13 @@ class ScenarioCampaignTest {
     assertThat(ClaimSchedule.runOnFastLines(5_200_298).violations()).isEmpty();
   }
 
+  /** Its peer had stopped waiting for its receipts while it was down. */
+  @Test
+  @Shows("C-17")
+  void aTaskThatANodeAddsJustAfterItsCrashRunsOnce() {
+    assertThat(ClaimSchedule.run(963_275_644).violations()).isEmpty();
+  }
+
   /**
    * A burst fills a slow line for minutes, or a node knows such a line only by a retained beacon.
    */

@@ -33,6 +33,9 @@ final class ClaimSettling {
     }
   }
 
+  /** A claim that a peer did not confirm, and the peer's session at that time. */
+  private record Unconfirmed(StoredEntry claim, Optional<Long> session) {}
+
   // Set at construction.
   private final NodeContext node;
   private final Distances distances;
@@ -41,9 +44,10 @@ final class ClaimSettling {
 
   /**
    * Direct peers that did not confirm a claim in time, with that claim. They are not awaited again
-   * until they confirm it, because a peer with a full disk sends beacons but stores nothing.
+   * until they confirm it or restart, because a peer with a full disk sends beacons but stores
+   * nothing.
    */
-  private final SortedMap<Author, StoredEntry> unconfirmedClaimByPeer = new TreeMap<>();
+  private final SortedMap<Author, Unconfirmed> unconfirmedClaimByPeer = new TreeMap<>();
 
   /**
    * For each direct peer that is catching up, the time after which claims no longer wait for it.
@@ -85,7 +89,9 @@ final class ClaimSettling {
     if (!backlog.hasCompetitors()) {
       return new Wait(sentMono, Optional.empty());
     }
-    unconfirmedClaimByPeer.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
+    unconfirmedClaimByPeer
+        .entrySet()
+        .removeIf(late -> isAwaitedAgain(late.getKey(), late.getValue()));
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
     Wait wait = new Wait(unknownPeersDeadlineMono(task, sentMono), Optional.empty());
@@ -134,7 +140,7 @@ final class ClaimSettling {
       if (!hasAnyReceipt || (competes && (skips || precedes.test(peer)))) {
         wait = wait.extendTo(timeoutMono, peer);
         if (node.now.monoMillis() >= timeoutMono) {
-          unconfirmedClaimByPeer.put(peer, claim);
+          unconfirmedClaimByPeer.put(peer, new Unconfirmed(claim, sessionOf(peer)));
         }
       } else if (competes && mayBeUnawareOfThisNode(peer, sentMono)) {
         wait = wait.extendTo(roundTripMono(distances.distanceTo(peer), sentMono), peer);
@@ -164,6 +170,15 @@ final class ClaimSettling {
       }
     }
     return longest;
+  }
+
+  /** A peer that had crashed may claim its own new tasks before it has the old claim. */
+  private boolean isAwaitedAgain(Author peer, Unconfirmed late) {
+    return hasReceived(peer, late.claim()) || !sessionOf(peer).equals(late.session());
+  }
+
+  private Optional<Long> sessionOf(Author peer) {
+    return node.board.peer(peer).map(Peer::session);
   }
 
   private boolean hasReceived(Author peer, StoredEntry claim) {
