@@ -1,11 +1,14 @@
 package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reassembles each {@link Floor} from its notes in the ledger. Not thread-safe. */
@@ -35,6 +38,7 @@ public final class ArrivingFloors {
   private final LedgerReader reader;
 
   private final List<IncompleteFloor> incompleteFloors = new ArrayList<>();
+  private final Set<EntryId> disputedEntries = new TreeSet<>();
   private Floor combinedFloor;
   private Optional<Entry> newestHead = Optional.empty();
   private long newestNumber;
@@ -58,6 +62,11 @@ public final class ArrivingFloors {
   public Floor combinedFloor() {
     update();
     return combinedFloor;
+  }
+
+  /** See {@link Floor#disputedWith}. */
+  boolean isDisputed(EntryId entry) {
+    return disputedEntries.contains(entry);
   }
 
   /** Returns the head note of the floor with the highest number. */
@@ -137,11 +146,15 @@ public final class ArrivingFloors {
     }
     ByteBuffer all = ByteBuffer.allocate(floor.parts.stream().mapToInt(Bytes::size).sum());
     floor.parts.forEach(part -> all.put(part.toArray()));
-    combinedFloor =
-        Floor.decode(Bytes.copyOf(all.array()))
-            .map(combinedFloor::plus)
-            .filter(more -> !more.equals(combinedFloor))
-            .orElse(combinedFloor);
+    Floor.decode(Bytes.copyOf(all.array())).ifPresent(this::add);
     return true;
+  }
+
+  private void add(Floor floor) {
+    disputedEntries.addAll(combinedFloor.disputedWith(floor));
+    Floor union = combinedFloor.plus(floor);
+    if (!union.equals(combinedFloor)) {
+      combinedFloor = union;
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The retention boundary of a swarm's ledger. In each log, the entries up to a mark are forgotten
@@ -83,6 +85,15 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
               e -> forgets(e.getKey(), e.getValue()) || other.forgets(e.getKey(), e.getValue()));
       return new Mark(high.seq, high.chain, high.count, high.sum, high.time, both);
     }
+
+    private Stream<EntryId> disputedWith(Mark other) {
+      if (ORDER.compare(this, other) < 0) {
+        return other.disputedWith(this);
+      } else if (count == seq || ORDER.compare(this, other) == 0) {
+        return Stream.empty();
+      }
+      return kept.keySet().stream().filter(id -> other.forgets(id, kept.get(id)));
+    }
   }
 
   public boolean exists() {
@@ -102,6 +113,14 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     SortedMap<LogId, Mark> both = new TreeMap<>(marks);
     other.marks.forEach((log, mark) -> both.merge(log, mark, Mark::plus));
     return new Floor(Math.max(number, other.number), both);
+  }
+
+  /**
+   * Returns the entries of forked logs that one floor keeps and that the other forgets with a lower
+   * mark. The author of that mark may have known only another branch, which the union hides (O-7).
+   */
+  List<EntryId> disputedWith(Floor other) {
+    return marks.keySet().stream().flatMap(log -> mark(log).disputedWith(other.mark(log))).toList();
   }
 
   /** Returns the latest timestamp of the covered entries. */

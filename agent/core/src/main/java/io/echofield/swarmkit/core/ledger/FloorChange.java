@@ -26,16 +26,19 @@ public final class FloorChange {
     long count;
     IdSum sum = IdSum.ZERO;
     long forkArrival = Long.MAX_VALUE;
+    long disputedArrival = Long.MAX_VALUE;
   }
 
   private final Floor oldFloor;
+  private final ArrivingFloors arriving;
   private final Floor newFloor;
   private final SortedMap<LogId, CoveredEntries> coveredByLog = new TreeMap<>();
   private final LogWalk walk;
 
-  FloorChange(LedgerReader reader, Floor oldFloor, Floor newFloor) {
+  FloorChange(LedgerReader reader, Floor oldFloor, ArrivingFloors arriving) {
     this.oldFloor = oldFloor;
-    this.newFloor = newFloor;
+    this.arriving = arriving;
+    this.newFloor = arriving.combinedFloor();
     SortedMap<LogId, Long> ends = new TreeMap<>();
     newFloor
         .marks()
@@ -55,7 +58,13 @@ public final class FloorChange {
   /** Reads the next entries; returns whether all are read. */
   public boolean readNextPage() {
     List<StoredEntry> page = walk.next();
-    page.forEach(stored -> count(stored.entry()));
+    for (StoredEntry stored : page) {
+      count(stored.entry());
+      if (arriving.isDisputed(stored.entry().id())) {
+        CoveredEntries below = coveredByLog.get(stored.entry().log());
+        below.disputedArrival = Math.min(below.disputedArrival, stored.arrival());
+      }
+    }
     for (int i = 1; i < page.size(); i++) {
       Entry entry = page.get(i).entry();
       Entry before = page.get(i - 1).entry();
@@ -98,6 +107,14 @@ public final class FloorChange {
    */
   public long forkArrival(LogId log) {
     return coveredByLog.get(log).forkArrival;
+  }
+
+  /**
+   * Returns the lowest arrival number of a log's entries that two floors {@linkplain
+   * Floor#disputedWith dispute}; {@code Long.MAX_VALUE} if there is none.
+   */
+  public long disputedArrival(LogId log) {
+    return coveredByLog.get(log).disputedArrival;
   }
 
   /**

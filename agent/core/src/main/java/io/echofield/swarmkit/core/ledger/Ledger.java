@@ -243,7 +243,7 @@ public final class Ledger implements Trust {
   /** Returns the pending transition to a fully received new floor, if any. */
   public Optional<FloorChange> floorChange() {
     if (floorChange.isEmpty() && !arrivingFloors.combinedFloor().equals(floor)) {
-      floorChange = Optional.of(new FloorChange(reader, floor, arrivingFloors.combinedFloor()));
+      floorChange = Optional.of(new FloorChange(reader, floor, arrivingFloors));
     }
     return floorChange;
   }

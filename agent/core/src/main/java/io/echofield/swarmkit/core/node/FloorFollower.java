@@ -62,9 +62,10 @@ final class FloorFollower {
 
   private void raise(FloorChange change) {
     Ledger ledger = node.ledger;
+    List<LogId> ownLogs =
+        change.changedLogs().stream().filter(log -> log.author().equals(node.self)).toList();
     List<LogId> diverged =
-        change.changedLogs().stream()
-            .filter(log -> log.author().equals(node.self))
+        ownLogs.stream()
             .filter(log -> !change.newState(ledger.log(log)).sum().equals(ledger.log(log).sum()))
             .toList();
     long confirmed = node.engine.views().stream().mapToLong(LinkView::cursor).max().orElse(0);
@@ -80,9 +81,11 @@ final class FloorFollower {
       writer.openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
     ledger.applyFloor(change);
-    currentFloor =
-        new StoredFloor(
-            change.floor(), ledger.arrivals(), diverged.isEmpty() ? ledger.arrivals() : confirmed);
+    long delivered = diverged.isEmpty() ? ledger.arrivals() : confirmed;
+    for (LogId log : ownLogs) {
+      delivered = Math.min(delivered, change.disputedArrival(log) - 1);
+    }
+    currentFloor = new StoredFloor(change.floor(), ledger.arrivals(), delivered);
     node.out.floor(new Write.PutFloor(currentFloor));
     for (LogId log : change.changedLogs()) {
       node.proofs.onFloorRaised(log);
