@@ -155,9 +155,12 @@ class ScenarioCampaignTest {
     assertThat(summary.actions()).isGreaterThan(5L * schedules);
   }
 
-  /** With a wrong clock, a peer confirms a fork just before a floor swallows it (61). */
+  /**
+   * With a wrong clock, a peer confirms a fork just before a floor swallows it (61). One base keeps
+   * a fork that the other has never seen (963275492).
+   */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {61})
+  @ValueSource(longs = {61, 963_275_492})
   @Needs.Time
   void aRestoredMachineLosesNothingToAFloor(long seed) {
     assertThat(RetentionSchedule.run(seed).violations()).isEmpty();
@@ -179,6 +182,13 @@ class ScenarioCampaignTest {
   @Shows("C-17")
   void aTaskThatANodeAddsJustAfterItsCrashRunsOnce() {
     assertThat(ClaimSchedule.run(963_275_644).violations()).isEmpty();
+  }
+
+  @Test
+  @Shows("C-17")
+  @Needs.Time
+  void aClaimWithAReceiptFromAcrossASlowLineDoesNotWaitForAnHour() {
+    assertThat(ClaimSchedule.run(503_715_266).violations()).isEmpty();
   }
 
   /**

@@ -271,7 +271,7 @@ final class ClaimSettling {
     boolean unconfirmed =
         distances
             .slowLineTo(peer)
-            .filter(link -> link.isUp() && !link.isConfirmed(claim))
+            .filter(link -> link.isUp() && !hasCrossed(link, claim))
             .isPresent();
     boolean unreceived =
         distances
@@ -282,6 +282,12 @@ final class ClaimSettling {
       return latestMono;
     }
     return Math.min(latestMono, distances.lastSlowEntryMono() + SlowLine.DELAY_MILLIS);
+  }
+
+  /** A receipt counts too, because an earlier entry may stay unconfirmed until the next beacon. */
+  private boolean hasCrossed(ClaimLink line, StoredEntry claim) {
+    return line.isConfirmed(claim)
+        || line.peers().authors().stream().anyMatch(peer -> hasReceived(peer, claim));
   }
 
   /**
