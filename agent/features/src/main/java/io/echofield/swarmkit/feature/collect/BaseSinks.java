@@ -136,7 +136,7 @@ final class BaseSinks {
    * Applies the present settings and members. Returns false while the thread of an outdated sink is
    * still running.
    */
-  boolean adapt() {
+  boolean adapt(List<NodeId> discarded) {
     boolean stopped =
         stopIf(kind -> !startedByKind.get(kind).destination().equals(destinationOf(kind)));
     Map<Author, NodeId> members = environment.members();
@@ -144,6 +144,9 @@ final class BaseSinks {
         .map(source -> SourceKind.of(source.getSummary()))
         .distinct()
         .forEach(kind -> of(kind).retainStations(kind, members));
+    discarded.stream()
+        .filter(station -> !members.containsValue(station))
+        .forEach(station -> of(SourceKind.FILES).discardIncomplete(station));
     return stopped;
   }
 

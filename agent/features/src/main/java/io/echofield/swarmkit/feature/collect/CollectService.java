@@ -211,7 +211,7 @@ final class CollectService implements AutoCloseable {
     if (isBase && sinks.isEmpty()) {
       sinks = Optional.of(new BaseSinks(environment));
     }
-    return sinks.map(BaseSinks::adapt).orElse(true);
+    return sinks.map(running -> running.adapt(removedStations.discarded())).orElse(true);
   }
 
   @GuardedBy("this")

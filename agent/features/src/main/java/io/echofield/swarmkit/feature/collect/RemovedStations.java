@@ -31,6 +31,13 @@ final class RemovedStations {
     return need;
   }
 
+  /** Returns the stations whose data under way the owner does not want. */
+  List<NodeId> discarded() {
+    return settings.current().get(CollectModule.DISCARD).stream()
+        .filter(station -> decision(station) == Cargo.Need.NEVER)
+        .toList();
+  }
+
   private Cargo.Need decision(NodeId station) {
     boolean rescues = settings.current().get(CollectModule.RESCUE).contains(station);
     boolean discards = settings.current().get(CollectModule.DISCARD).contains(station);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.SourceKey;
@@ -97,6 +98,9 @@ public interface Sink extends AutoCloseable {
 
   /** Takes note that the registry has set aside the source of a removed station. */
   default void onStationRemoved(SourceKey key) {}
+
+  /** Frees the incomplete data of a removed station whose rest the owner does not want. */
+  default void discardIncomplete(NodeId station) {}
 
   @Override
   default void close() {}

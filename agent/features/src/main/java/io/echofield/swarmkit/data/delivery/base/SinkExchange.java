@@ -203,6 +203,11 @@ public final class SinkExchange implements AutoCloseable {
     }
   }
 
+  /** See {@link Sink#discardIncomplete}. */
+  public void discardIncomplete(NodeId station) {
+    sink.discardIncomplete(station);
+  }
+
   /** Returns false if the sink's disk cannot be read. The station then repeats its report. */
   @CanIgnoreReturnValue
   private boolean retire(SourceKey key, SourceReport last) {

@@ -64,6 +64,11 @@ public final class SinkRunner implements Confined<SinkExchange> {
     submit(() -> exchange.retainStations(kind, members));
   }
 
+  /** See {@link Sink#discardIncomplete}. */
+  public void discardIncomplete(NodeId station) {
+    submit(() -> exchange.discardIncomplete(station));
+  }
+
   @Override
   public <R> R call(Work<SinkExchange, R> work) throws IOException {
     return worker.call(() -> work.apply(exchange), CALL_MILLIS_MAX, busyReason);

@@ -37,6 +37,7 @@ final class Machine {
   private String links = "";
   private String checks = "";
   private String remediation = "";
+  private String discarded = "none";
   private int healthSeconds = 3;
   private Optional<Agent> agent = Optional.empty();
   private Optional<TcpProxy> cable = Optional.empty();
@@ -105,6 +106,11 @@ final class Machine {
     remediation = section;
   }
 
+  /** Makes the next configuration discard what is under way from a removed station. */
+  void discard(Machine removed) {
+    discarded = discarded.equals("none") ? removed.name : discarded + " " + removed.name;
+  }
+
   /** Applies from the agent's next start. */
   void setClockError(Duration error) throws IOException {
     Files.writeString(place.resolve(ClockPlugin.FILE), Long.toString(error.toMillis()));
@@ -134,14 +140,15 @@ final class Machine {
         """
         node_id: %s
         data_dir: %s
-        collected: {folder: '%s'}
+        collected: {folder: '%s', discard: %s}
         sync: {interval: 1s, lease: 15s}
         health: {interval: %ss, checks: {%s}}
         notices: {silent_after: 10s}
         %s
         %s
         """
-            .formatted(name, data(), collected(), healthSeconds, checks, links, remediation);
+            .formatted(
+                name, data(), collected(), discarded, healthSeconds, checks, links, remediation);
     Files.move(
         TrialFiles.write(place.resolve("draft"), text, "rw-r--r--"),
         config(),

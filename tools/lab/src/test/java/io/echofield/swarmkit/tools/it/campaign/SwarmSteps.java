@@ -21,6 +21,9 @@ final class SwarmSteps {
     trial.fleet.scrap(old);
     Machine spare = new Machine(trial.fleet.nextName(), old.place);
     trial.operator.type("swarm replace " + old.name + " " + spare.name).require();
+    trial.fleet.base.discard(old);
+    trial.fleet.base.editConfig();
+    trial.operator.type("agent reload").require();
     trial.fleet.join(spare, trial.scripts);
     return true;
   }

@@ -215,6 +215,8 @@ class CarryIT {
     assertThat(picture).doesNotExist();
 
     fleet.stop(BASE);
+    Path inbox = Files.createDirectories(folder.resolve("collected/.echofield/station/video"));
+    Path incomplete = Files.writeString(inbox.resolve("file.part"), "the first half");
     Path config = fleet.file(BASE, "config.yaml");
     Files.writeString(
         config,
@@ -227,8 +229,10 @@ class CarryIT {
     if (decision.equals("discard")) {
       await("no source is listed", TIMEOUT)
           .until(() -> fleet.ask("file.list", Map.of()).docs("sources").isEmpty());
+      await("no incomplete file is left", TIMEOUT).until(() -> Files.notExists(incomplete));
       return;
     }
+    assertThat(incomplete).as("another carrier may have the rest").exists();
     await("the picture is counted", TIMEOUT)
         .untilAsserted(() ->
             assertThat(fleet.type("file list").out())

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
@@ -10,6 +11,7 @@ import io.echofield.swarmkit.data.delivery.base.Sink;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.collect.files.DeliveredRanges;
 import io.echofield.swarmkit.feature.collect.files.KnownFailures;
@@ -319,6 +321,19 @@ public final class FileSink implements Sink {
       store.inbox(key).deleteDownload();
     } catch (IOException e) {
       // It only takes the room of one piece.
+    }
+  }
+
+  @Override
+  public void discardIncomplete(NodeId station) {
+    try {
+      for (String inbox : tree.entries(SourceInbox.workFolder(station.text()))) {
+        if (tree.stat(inbox).filter(FileTree.Stat::isFolder).isPresent()) {
+          new SourceInbox(tree, station.text(), TreePaths.name(inbox)).deleteIncompleteFiles();
+        }
+      }
+    } catch (IOException e) {
+      // The next reload or start tries again.
     }
   }
 

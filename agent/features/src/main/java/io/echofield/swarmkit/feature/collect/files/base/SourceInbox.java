@@ -145,6 +145,12 @@ public final class SourceInbox {
     tree.delete(path(PieceTransport.PART_FILE));
   }
 
+  /** Deletes the files of which only some pieces have arrived. The hints stay. */
+  void deleteIncompleteFiles() throws IOException {
+    tree.delete(partialPath());
+    deleteLatePartials();
+  }
+
   /** Returns where the segments of a file that needs several pieces are joined. */
   String partialPath() {
     return path("file.part");
