@@ -260,7 +260,8 @@ public final class AgentChoice {
     return runningOn(dataDir).map(agent -> calls(agent, DEMO_TIMEOUT_MILLIS));
   }
 
-  private static Optional<RunningAgent> runningOn(Path dataDir) {
+  /** Returns the agent that runs on the given data folder. */
+  public static Optional<RunningAgent> runningOn(Path dataDir) {
     return runningAgents().find(Optional.empty(), Optional.of(dataDir)).stream().findFirst();
   }
 

@@ -4,8 +4,6 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
-import io.echofield.swarmkit.app.RunningAgents;
-import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -20,7 +18,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Changes the {@link ConsentFile} of the chosen node, and makes its running agent apply it. */
@@ -73,15 +70,8 @@ public final class StoredConsent {
     }
     // Reload even if the file is unchanged: an earlier command may have been interrupted after
     // writing it.
-    findRunningAgent().ifPresent(running -> reload(running, false));
-  }
-
-  /** Finds the agent by its folder, since a join may have changed the name that -n gives. */
-  private Optional<RunningAgent> findRunningAgent() {
-    return RunningAgents.of(Surroundings.ofThisProcess())
-        .find(Optional.empty(), Optional.of(dataDir))
-        .stream()
-        .findFirst();
+    // By its folder, since a join may have changed the name that -n gives.
+    AgentChoice.runningOn(dataDir).ifPresent(running -> reload(running, false));
   }
 
   private void requirePermission() {

@@ -223,7 +223,7 @@ public final class TaskWait {
   }
 
   private boolean isSilent(String node) {
-    return AnswerFields.of(agent.call("node.list", Map.of())).as(NodeList.class).nodes().stream()
+    return query("node.list", Map.of()).as(NodeList.class).nodes().stream()
         .filter(one -> one.node().equals(node))
         .map(NodeRow::state)
         .findFirst()

@@ -97,10 +97,6 @@ final class Fetch implements AutoCloseable {
     return AnswerPrinter.check(agent.call(name, arguments));
   }
 
-  private ApiAnswer callAcrossRestart(String name, Map<String, Object> arguments) {
-    return RestartWait.repeat(globals, RestartWait.TIMEOUT, () -> agent.call(name, arguments));
-  }
-
   /** Adds the transfer task, or reuses an identical open one, and waits for it. */
   int run(TransferKind kind, String node, Map<String, String> given, ResultHandler handler) {
     if (MachineChoice.isSeveral(node)) {
@@ -180,7 +176,7 @@ final class Fetch implements AutoCloseable {
   void deleteNodeCopy(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
       // An error is ignored: the file is saved, and the node deletes old copies itself.
-      var _ = callAcrossRestart("file.forget", Map.of("id", output.id()));
+      var _ = agent.call("file.forget", Map.of("id", output.id()));
     }
   }
 
@@ -428,7 +424,9 @@ final class Fetch implements AutoCloseable {
   FileRead read(String id, long offset, long length) {
     Map<String, Object> arguments =
         Map.of("id", id, "offset", offset, "length", length, FileRead.BINARY, true);
-    return AnswerPrinter.check(callAcrossRestart("file.read", arguments)).as(FileRead.class);
+    ApiAnswer answer =
+        RestartWait.repeat(globals, RestartWait.TIMEOUT, () -> agent.call("file.read", arguments));
+    return AnswerPrinter.check(answer).as(FileRead.class);
   }
 
   /** Copies a fetched file out of the node, and returns its size. */

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.RestartWait;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.task.TaskWait;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
@@ -361,7 +362,9 @@ public final class UpgradeCommand extends Subcommand {
   private Map<String, String> queryVersions(AgentCalls agent) {
     Map<String, String> builds = new HashMap<>();
     routeByNode.keySet().forEach(name -> builds.put(name, "unknown"));
-    for (NodeRow node : AnswerFields.of(agent, "node.list").as(NodeList.class).nodes()) {
+    ApiAnswer nodes =
+        RestartWait.repeat(globals, RESTART_TIMEOUT, () -> agent.call("node.list", Map.of()));
+    for (NodeRow node : AnswerPrinter.check(nodes).as(NodeList.class).nodes()) {
       builds.put(node.node(), node.version().orElse("unknown"));
       if (versionByNode == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
         printNote(
