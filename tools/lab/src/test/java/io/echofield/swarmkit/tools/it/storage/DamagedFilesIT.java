@@ -35,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Damages the files of a used data folder in turn. Each time, the machine must start, and the
@@ -45,7 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedFilesIT {
   private static final String STATION = "station";
   private static final int SECTOR_BYTES = 512;
-  private static final int STORE_BUCKETS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @TempDir Path folder;
@@ -107,8 +108,17 @@ class DamagedFilesIT {
     assertThat(damageInTurn(BASE, ".*", 5)).isEmpty();
   }
 
-  @Test
-  void noFileOfItsBrokerStrandsABase() throws Exception {
+  /** In parts, because a broker that hangs on its store is replaced only after 2 minutes. */
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(
+      strings = {
+        "broker/.*_0/.*",
+        "broker/.*_1/.*",
+        "broker/.*_2/.*",
+        "broker/.*_3/.*",
+        "broker/(?!.*_[0-3]/).*|keys/.*broker\\.p.*"
+      })
+  void noFileOfItsBrokerStrandsABase(String names) throws Exception {
     stop();
     int port = FreePort.find();
     StoredSettings.read(data(BASE)).withBroker(new HostPort("127.0.0.1", port)).write(data(BASE));
@@ -116,10 +126,7 @@ class DamagedFilesIT {
     String pin = BrokerCertificate.loadOrCreate(data(BASE).keys()).pin().base64Url();
     linkStation("mqtts://127.0.0.1:" + port + "?pin=" + pin);
     assertThat(startAndOrder()).isEmpty();
-    // One bucket of each store: a broker that hangs on its store is replaced only after 2 minutes.
-    String bucket = "broker/.*_" + random.nextInt(STORE_BUCKETS) + "/.*";
-    assertThat(damageInTurn(BASE, bucket + "|broker/(?!.*_\\d/).*|keys/.*broker\\.p.*", 3))
-        .isEmpty();
+    assertThat(damageInTurn(BASE, names, 1)).isEmpty();
   }
 
   /** Returns the damages that stranded the machine. */
