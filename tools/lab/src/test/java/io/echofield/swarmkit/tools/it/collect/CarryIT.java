@@ -104,18 +104,15 @@ class CarryIT {
                 && bytesOnVan() / 100_000 == 1
                 && status(VAN, second).equals("open"));
 
-    driveTo(stationPort);
+    exchangeParcels(stationPort);
     awaitCopy("second.tar", "maps/second.tar");
-    await("the van has only the report", TIMEOUT)
-        .until(() ->
-            withoutHealth(parcels(vanFolder())).size() == 1
-                && status(VAN, get).equals("done")
-                && status(VAN, second).equals("done"));
+    await("the van has the results", TIMEOUT)
+        .until(() -> status(VAN, get).equals("done") && status(VAN, second).equals("done"));
 
     assertThat(folder.resolve("camera/1.jpg")).as("after the first receipt").exists();
 
-    exchangeOnlyParcel(fleet.port());
-    exchangeOnlyParcel(stationPort);
+    exchangeParcels(fleet.port());
+    exchangeParcels(stationPort);
     assertThat(folder.resolve("camera")).isEmptyDirectory();
     // The station may have loaded a report before it took the receipt. That one asks for another.
     long deletedMillis = folder.resolve("camera").toFile().lastModified();
@@ -255,20 +252,24 @@ class CarryIT {
     }
   }
 
-  /**
-   * Drives on, and waits until the van has got a receipt for its report, or the other way round.
-   */
-  private void exchangeOnlyParcel(int port) throws Exception {
-    List<Path> before = withoutHealth(parcels(vanFolder()));
-    driveTo(port);
+  /** Drives on, and waits until the van has given up all that it brought for one answer. */
+  private void exchangeParcels(int port) throws Exception {
+    // While the van runs, its last stop may still replace a parcel.
+    fleet.stop(VAN);
+    List<Path> brought = parcels(vanFolder());
+    arriveAt(port);
     await("the van has the answer", TIMEOUT)
         .until(
             () -> withoutHealth(parcels(vanFolder())),
-            now -> now.size() == 1 && !now.equals(before));
+            now -> now.size() == 1 && !brought.contains(now.getFirst()));
   }
 
   private void driveTo(int port) throws Exception {
     fleet.stop(VAN);
+    arriveAt(port);
+  }
+
+  private void arriveAt(int port) throws Exception {
     Path config = fleet.file(VAN, "config.yaml");
     Files.writeString(
         config, Files.readString(config).replaceFirst("127.0.0.1:[0-9]+", "127.0.0.1:" + port));
