@@ -87,6 +87,10 @@ class CarryIT {
                 && status(VAN, put).equals("done"));
 
     driveTo(fleet.port());
+    // This van returns within seconds. The station would still be in the former stop, and could
+    // load its report before it takes the receipt.
+    fleet.stop(STATION);
+    fleet.start(STATION);
     awaitCopy("camera/1.jpg", "collected/station/camera/1.jpg");
     awaitFetched(get, "maps/survey.csv");
     assertThat(status(BASE, put)).isEqualTo("done");
