@@ -4,6 +4,7 @@ import com.google.inject.Injector;
 import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.bootstrap.ClientState;
 import com.hivemq.embedded.EmbeddedHiveMQ;
+import com.hivemq.mqtt.handler.connect.MessageBarrier;
 import com.hivemq.mqtt.topic.SubscriberWithIdentifiers;
 import com.hivemq.mqtt.topic.tree.LocalTopicTree;
 import com.hivemq.persistence.clientqueue.ClientQueueLocalPersistence;
@@ -65,10 +66,15 @@ final class BrokerInternals {
     return heap;
   }
 
-  /** Returns a client's connection, but not before its session resumes or after its DISCONNECT. */
+  /**
+   * Returns a client's connection from its CONNACK until its DISCONNECT. HiveMQ registers it
+   * earlier, but drops messages at QoS 0 until it has stored the session. The CONNACK follows that,
+   * and removes the barrier.
+   */
   Optional<ClientConnection> loggedIn(String clientId) {
     return Optional.ofNullable(connections.get(clientId))
-        .filter(connection -> connection.getClientState() == ClientState.AUTHENTICATED);
+        .filter(connection -> connection.getClientState() == ClientState.AUTHENTICATED)
+        .filter(connection -> connection.getChannel().pipeline().get(MessageBarrier.class) == null);
   }
 
   /** Returns the total size of the large payloads that this process has queued on disk. */

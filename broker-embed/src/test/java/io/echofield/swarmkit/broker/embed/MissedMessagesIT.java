@@ -94,6 +94,22 @@ class MissedMessagesIT {
     }
   }
 
+  /** HiveMQ registers a connection before it marks its session as connected. */
+  @Test
+  void aWaitingMessageAtQos0SurvivesEachLoginOfTheAgent() throws Exception {
+    leave(agent("returning"));
+    try (BareClient device = device()) {
+      for (int login = 1; login <= 100; login++) {
+        device.publish("returning/allowed", login, 0, false);
+        BareClient agent = new BareClient(port, BrokerAccess.AGENT_ACCOUNT, "returning");
+        device.publish("returning/allowed", 0, 0, false);
+        assertThat(agent.receive().bytes()).isEqualTo(login);
+        assertThat(agent.receive().bytes()).isZero();
+        leave(agent);
+      }
+    }
+  }
+
   @Test
   void aLeavingAgentLearnsWhatIsUnderWayAndGetsTheRestAfterItsReturn() throws Exception {
     BareClient agent = agent("leaving");
