@@ -218,6 +218,7 @@ class CarryIT {
     fleet.stop(BASE);
     Path inbox = Files.createDirectories(folder.resolve("collected/.echofield/station/video"));
     Path incomplete = Files.writeString(inbox.resolve("file.part"), "the first half");
+    Path download = Files.writeString(inbox.resolve("piece.part"), "of a forgotten source");
     Path config = fleet.file(BASE, "config.yaml");
     Files.writeString(
         config,
@@ -230,7 +231,8 @@ class CarryIT {
     if (decision.equals("discard")) {
       await("no source is listed", TIMEOUT)
           .until(() -> fleet.ask("file.list", Map.of()).docs("sources").isEmpty());
-      await("no incomplete file is left", TIMEOUT).until(() -> Files.notExists(incomplete));
+      await("no incomplete file is left", TIMEOUT)
+          .until(() -> Files.notExists(incomplete) && Files.notExists(download));
       return;
     }
     assertThat(incomplete).as("another carrier may have the rest").exists();

@@ -145,8 +145,9 @@ public final class SourceInbox {
     tree.delete(path(PieceTransport.PART_FILE));
   }
 
-  /** Deletes the files of which only some pieces have arrived. The hints stay. */
+  /** Deletes the pieces and files that have arrived only in part. The hints stay. */
   void deleteIncompleteFiles() throws IOException {
+    deleteDownload();
     tree.delete(partialPath());
     deleteLatePartials();
   }
