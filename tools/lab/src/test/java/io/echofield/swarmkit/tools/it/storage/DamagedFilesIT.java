@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Damages the files of a used data folder in turn. Each time, the machine must start, and the
@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedFilesIT {
   private static final String STATION = "station";
   private static final int SECTOR_BYTES = 512;
+  private static final int BROKER_SAMPLE = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @TempDir Path folder;
@@ -108,16 +109,24 @@ class DamagedFilesIT {
     assertThat(damageInTurn(BASE, ".*", 5)).isEmpty();
   }
 
-  /** In parts, because a broker that hangs on its store is replaced only after 2 minutes. */
+  /** A full run has parts, because a broker that hangs on its store is replaced after 2 minutes. */
+  static List<String> brokerFiles() {
+    List<String> parts =
+        List.of(
+            "broker/.*_0/.*",
+            "broker/.*_1/.*",
+            "broker/.*_2/.*",
+            "broker/.*_3/.*",
+            "broker/(?!.*_[0-3]/).*|keys/.*broker\\.p.*");
+    return damages(BROKER_SAMPLE) > BROKER_SAMPLE ? parts : List.of(String.join("|", parts));
+  }
+
+  private static int damages(int sample) {
+    return Sizes.of("damages", sample, 1_000);
+  }
+
   @ParameterizedTest(name = "{0}")
-  @ValueSource(
-      strings = {
-        "broker/.*_0/.*",
-        "broker/.*_1/.*",
-        "broker/.*_2/.*",
-        "broker/.*_3/.*",
-        "broker/(?!.*_[0-3]/).*|keys/.*broker\\.p.*"
-      })
+  @MethodSource("brokerFiles")
   void noFileOfItsBrokerStrandsABase(String names) throws Exception {
     stop();
     int port = FreePort.find();
@@ -126,7 +135,7 @@ class DamagedFilesIT {
     String pin = BrokerCertificate.loadOrCreate(data(BASE).keys()).pin().base64Url();
     linkStation("mqtts://127.0.0.1:" + port + "?pin=" + pin);
     assertThat(startAndOrder()).isEmpty();
-    assertThat(damageInTurn(BASE, names, 1)).isEmpty();
+    assertThat(damageInTurn(BASE, names, BROKER_SAMPLE)).isEmpty();
   }
 
   /** Returns the damages that stranded the machine. */
@@ -141,7 +150,7 @@ class DamagedFilesIT {
         .forEach(file -> Stream.of(Harm.values()).forEach(h -> trials.add(new FileHarm(file, h))));
     Collections.shuffle(trials, random);
     List<String> stranded = new ArrayList<>();
-    for (FileHarm trial : trials.stream().limit(Sizes.of("damages", sample, 1_000)).toList()) {
+    for (FileHarm trial : trials.stream().limit(damages(sample)).toList()) {
       Path file = trial.file();
       stop(STATION);
       stop(machine);
