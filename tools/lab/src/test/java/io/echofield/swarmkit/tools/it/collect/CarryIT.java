@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.it.collect;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -18,10 +20,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,10 +94,6 @@ class CarryIT {
                 && status(VAN, put).equals("done"));
 
     driveTo(fleet.port());
-    // This van returns within seconds. The station would still be in the former stop, and could
-    // load its report before it takes the receipt.
-    fleet.stop(STATION);
-    fleet.start(STATION);
     awaitCopy("camera/1.jpg", "collected/station/camera/1.jpg");
     awaitFetched(get, "maps/survey.csv");
     assertThat(status(BASE, put)).isEqualTo("done");
@@ -118,12 +121,6 @@ class CarryIT {
     exchangeParcels(fleet.port());
     exchangeParcels(stationPort);
     assertThat(folder.resolve("camera")).isEmptyDirectory();
-    // The station may have loaded a report before it took the receipt. That one asks for another.
-    long deletedMillis = folder.resolve("camera").toFile().lastModified();
-    await("the van has a report from after the deletion", TIMEOUT)
-        .until(
-            () -> withoutHealth(parcels(vanFolder())),
-            now -> now.size() == 1 && now.get(0).toFile().lastModified() >= deletedMillis);
 
     driveTo(fleet.port());
     await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
@@ -258,16 +255,38 @@ class CarryIT {
     }
   }
 
-  /** Drives on, and waits until the van has given up all that it brought for one answer. */
+  /**
+   * Drives on, and waits until the van has only the answer to the camera's report or receipt. It
+   * returns so soon that the machine is still in the former stop, and may load an outdated answer
+   * first. So only a parcel counts that is stored after the brought one is gone.
+   */
   private void exchangeParcels(int port) throws Exception {
-    // While the van runs, its last stop may still replace a parcel.
     fleet.stop(VAN);
-    List<Path> brought = parcels(vanFolder());
-    arriveAt(port);
-    await("the van has the answer", TIMEOUT)
-        .until(
-            () -> withoutHealth(parcels(vanFolder())),
-            now -> now.size() == 1 && !brought.contains(now.getFirst()));
+    Set<Path> brought = new HashSet<>();
+    for (Path parcel : parcels(vanFolder())) {
+      if (Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("sealed/collect.camera")) {
+        brought.add(parcel);
+      }
+    }
+    assertThat(brought).isNotEmpty();
+    Path store = vanFolder().resolve("parcels");
+    Set<Path> later = new HashSet<>();
+    try (WatchService watcher = store.getFileSystem().newWatchService()) {
+      WatchKey changes = store.register(watcher, ENTRY_CREATE, ENTRY_DELETE);
+      arriveAt(port);
+      await("the van has the answer", TIMEOUT)
+          .until(() -> {
+            for (WatchEvent<?> change : changes.pollEvents()) {
+              Path parcel = store.resolve(String.valueOf(change.context()));
+              if (brought.isEmpty()) {
+                later.add(parcel);
+              }
+              brought.remove(parcel);
+            }
+            List<Path> now = withoutHealth(parcels(vanFolder()));
+            return now.size() == 1 && later.containsAll(now);
+          });
+    }
   }
 
   private void driveTo(int port) throws Exception {
