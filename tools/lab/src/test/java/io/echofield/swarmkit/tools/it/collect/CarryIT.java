@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -256,18 +257,14 @@ class CarryIT {
   }
 
   /**
-   * Drives on, and waits until the van has only the answer to the camera's report or receipt. It
-   * returns so soon that the machine is still in the former stop, and may load an outdated answer
-   * first. So only a parcel counts that is stored after the brought one is gone.
+   * Drives on, and waits until the van has only the answer to the camera's report or receipt. The
+   * machine may load an outdated answer before it unloads, so only a parcel counts that is stored
+   * after the brought one is gone.
    */
   private void exchangeParcels(int port) throws Exception {
     fleet.stop(VAN);
-    Set<Path> brought = new HashSet<>();
-    for (Path parcel : parcels(vanFolder())) {
-      if (Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("sealed/collect.camera")) {
-        brought.add(parcel);
-      }
-    }
+    Set<Path> brought =
+        new HashSet<>(select(parcels(vanFolder()), text -> text.contains("sealed/collect.camera")));
     assertThat(brought).isNotEmpty();
     Path store = vanFolder().resolve("parcels");
     Set<Path> later = new HashSet<>();
@@ -357,18 +354,22 @@ class CarryIT {
 
   /** When the station adds its health depends on how long it has run. */
   private static List<Path> withoutHealth(List<Path> parcels) throws IOException {
-    List<Path> others = new ArrayList<>();
+    return select(parcels, text -> !text.contains("sealed/health.report"));
+  }
+
+  private static List<Path> select(List<Path> parcels, Predicate<String> content)
+      throws IOException {
+    List<Path> selected = new ArrayList<>();
     for (Path parcel : parcels) {
       try {
-        if (!Files.readString(parcel, StandardCharsets.ISO_8859_1)
-            .contains("sealed/health.report")) {
-          others.add(parcel);
+        if (content.test(Files.readString(parcel, StandardCharsets.ISO_8859_1))) {
+          selected.add(parcel);
         }
       } catch (NoSuchFileException e) {
         // The van has just deleted it.
       }
     }
-    return others;
+    return selected;
   }
 
   private static List<Path> parcels(Path carrier) throws IOException {
