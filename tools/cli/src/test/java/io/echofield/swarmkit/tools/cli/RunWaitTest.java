@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
@@ -24,12 +25,16 @@ class RunWaitTest {
           waiting("target-not-started", "It waits for hut.", Map.of()),
           waiting("target-not-started", "It waits behind backup.", Map.of("job", "backup")));
   private int polls;
+  private boolean isRestarting;
 
   private final ScriptedAgent agent =
       new ScriptedAgent() {
         @Override
         public ApiAnswer call(String command, Map<String, Object> arguments) {
-          if (command.equals("node.list")) {
+          if (command.equals("node.list") && isRestarting) {
+            isRestarting = false;
+            return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is not running", "");
+          } else if (command.equals("node.list")) {
             Row hut = new Row().with("node", "hut").with("state", step() < 2 ? "silent" : "ok");
             return new Row().with("nodes", List.of(hut)).ok();
           }
@@ -48,6 +53,18 @@ class RunWaitTest {
             "It waits for a van.",
             "echofield: hut is back",
             "It waits behind backup.");
+  }
+
+  @Test
+  void theQuestionWhetherAMachineIsSilentWaitsForARestartingAgent() {
+    isRestarting = true;
+
+    agent.run("task", "output", ID);
+
+    assertThat(agent.err().lines())
+        .startsWith(
+            "The agent does not answer; waiting for it.",
+            "echofield: hut is silent; waiting for it");
   }
 
   private int step() {

@@ -37,6 +37,7 @@ class UpgradeCommandTest {
   private String main;
   private String broker;
   private String leader = "base";
+  private boolean restartsInTheRoll;
   private final List<Map<String, Object>> added = new ArrayList<>();
   private final Map<String, String> helps = new HashMap<>(HELPS);
 
@@ -52,6 +53,9 @@ class UpgradeCommandTest {
                     .with("action", "upgrade")
                     .with("help", helps.get(arguments.get("node").toString()));
             return new Row().with("actions", List.of(action)).ok();
+          } else if (command.equals("node.list") && restartsInTheRoll && !added.isEmpty()) {
+            restartsInTheRoll = false;
+            return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is not running", "");
           } else if (command.equals("node.list")) {
             String build = added.isEmpty() ? OLD : NEW;
             Map<String, String> builds =
@@ -124,6 +128,16 @@ class UpgradeCommandTest {
             "Up to date: van-3", "Add-ons unknown: van-2", "No rollback: van-2", "Away: van-2");
     assertThat(agent.out()).contains(OLD + " -> " + NEW, "2 done, 1 waiting.");
     assertThat((agent.err() + agent.out()).lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void theNewBuildsAreShownAlthoughTheOwnAgentRestarts() {
+    restartsInTheRoll = true;
+
+    assertThat(agent.run("upgrade", broker, main, "--all")).isEqualTo(Exit.DEGRADED);
+
+    assertThat(restartsInTheRoll).as("the restart is still to come").isFalse();
+    assertThat(agent.out()).contains(OLD + " -> " + NEW).doesNotContain("unknown");
   }
 
   @Test
