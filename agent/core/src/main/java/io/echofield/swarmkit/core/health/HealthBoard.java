@@ -613,6 +613,12 @@ public final class HealthBoard {
     return intervalByLivePeer.containsKey(author) && peerByAuthor.get(author).via().isEmpty();
   }
 
+  /** Whether more than a stored or retained message shows that a peer is running. */
+  public boolean isHeardSinceStart(Author author) {
+    KnownPeer known = peerByAuthor.get(author);
+    return intervalByLivePeer.containsKey(author) || (known != null && known.viaFeed());
+  }
+
   /** Returns all peers in the order of key ids. */
   public List<Peer> peers() {
     return peerByAuthor.values().stream().map(KnownPeer::peer).toList();

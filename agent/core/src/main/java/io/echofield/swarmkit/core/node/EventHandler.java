@@ -55,6 +55,7 @@ final class EventHandler implements Event.Visitor {
     core.reporter.linkDown(linkDown.link());
     core.relayedNodes.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
+    core.peers.onLinkDown(linkDown.link());
     node.engine.announcements().scheduleBeacon(node.now.monoMillis());
     if (linkDown.broken()) {
       suspectUnreachablePeers();
@@ -75,6 +76,7 @@ final class EventHandler implements Event.Visitor {
     core.relayedNodes.linkRemoved(linkRemoved.link());
     core.gateway.linkRemoved(linkRemoved.link());
     core.reporter.linkDown(linkRemoved.link());
+    core.peers.onLinkDown(linkRemoved.link());
     suspectUnreachablePeers();
   }
 
@@ -131,15 +133,14 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void peerVanished(Event.PeerVanished vanished) {
-    if (node.board.onDisconnectNotice(
-        vanished.node().text(), vanished.session(), node.now.wallMillis())) {
+    if (core.peers.onVanished(vanished)) {
       announcePresence();
     }
   }
 
   @Override
   public void peerReturned(Event.PeerReturned returned) {
-    if (node.board.withdrawDisconnectNotice(returned.node().text(), returned.session())) {
+    if (core.peers.onReturned(returned)) {
       announcePresence();
     }
   }

@@ -41,6 +41,7 @@ public final class PeerTracker {
   private final NodeContext node;
   private final Predicate<LinkName> isRadio;
   private final Map<Author, Long> lastWriteMonoByPeer = new TreeMap<>();
+  private final DisconnectNotices notices = new DisconnectNotices();
   private int rosterRevision;
   private List<Member> members = List.of();
   private SortedSet<Author> revoked = new TreeSet<>();
@@ -95,6 +96,23 @@ public final class PeerTracker {
     return tombstone.isPresent();
   }
 
+  /** Applies a notice that a peer's connection broke, and returns whether a peer became suspect. */
+  public boolean onVanished(Event.PeerVanished vanished) {
+    String name = vanished.node().text();
+    notices.add(vanished.link(), name, vanished.session());
+    return node.board.onDisconnectNotice(name, vanished.session(), node.now.wallMillis());
+  }
+
+  /** Withdraws such a notice, and returns whether a peer was suspect. */
+  public boolean onReturned(Event.PeerReturned returned) {
+    notices.onPeerAlive(returned.node().text());
+    return node.board.withdrawDisconnectNotice(returned.node().text(), returned.session());
+  }
+
+  public void onLinkDown(LinkName link) {
+    notices.onLinkDown(link);
+  }
+
   /**
    * Updates a peer's record from its own beacon.
    *
@@ -145,6 +163,11 @@ public final class PeerTracker {
     } else if (promisedMillis > 0) {
       boolean seldom = unsubscribedMillis > 0 || beacon.linkUsage().feedRole().readsFeed();
       node.board.onRetainedMessage(sender, seldom);
+    }
+    if (!retained) {
+      notices.onPeerAlive(update.name());
+    } else if (notices.take(received.link(), update.name(), update.session())) {
+      var _ = node.board.onDisconnectNotice(update.name(), update.session(), node.now.wallMillis());
     }
     return after.isPresent();
   }
@@ -207,6 +230,7 @@ public final class PeerTracker {
         .filter(peer -> shouldPersist(before, peer))
         .ifPresent(this::persist);
     if (!retained && !relayed.suspect()) {
+      notices.onPeerAlive(update.name());
       node.board.onRelayedMessage(relayed.author(), member, viaFeed);
     }
   }
