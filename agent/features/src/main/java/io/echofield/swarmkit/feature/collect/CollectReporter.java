@@ -18,6 +18,7 @@ import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.feature.collect.status.SourceMetrics;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -130,14 +131,14 @@ final class CollectReporter implements Feature, ExecutionHook {
     boolean isBase = node.client().query(core -> core.roster().isBase(core.self()));
     if (!node.isLive()) {
       return Sources.of(
-          SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf));
+          SourceList.of(withLedger(savedStatus(isBase)), Stations.NONE, collect::carriersOf));
     }
     boolean isStarting = collect.service().filter(service -> !service.hasStarted()).isPresent();
     CollectStatus status = withLedger(isStarting ? savedStatus(isBase) : status());
     List<SourceRow> reported =
         SourceList.of(
             status,
-            isBase ? node.client().query(CollectReporter::members) : List.of(),
+            isBase ? node.client().query(CollectReporter::stations) : Stations.NONE,
             collect::carriersOf);
     List<SourceRow> rows = isBase ? SourceList.withExpected(reported, expected.read()) : reported;
     return status.received().isEmpty()
@@ -149,10 +150,17 @@ final class CollectReporter implements Feature, ExecutionHook {
             .describe(rows, status.lastReceived(), status.nowMillis());
   }
 
-  private static List<PeerView> members(SwarmNode core) {
-    return core.board().views(System.currentTimeMillis()).stream()
-        .filter(view -> view.author().flatMap(core.roster()::member).isPresent())
-        .toList();
+  private static Stations stations(SwarmNode core) {
+    List<PeerView> members =
+        core.board().views(System.currentTimeMillis()).stream()
+            .filter(view -> view.author().flatMap(core.roster()::member).isPresent())
+            .toList();
+    return new Stations(
+        members,
+        members.stream()
+            .filter(view -> !core.board().isHeardSinceStart(view.author().orElseThrow()))
+            .map(PeerView::label)
+            .collect(Collectors.toSet()));
   }
 
   @Override

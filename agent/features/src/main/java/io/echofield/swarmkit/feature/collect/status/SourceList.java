@@ -45,14 +45,20 @@ public final class SourceList {
   private SourceList() {}
 
   /**
-   * Returns the rows: first those with problems, then those with waiting files.
+   * The peers that send to this node. Their readings also show the problems of sources that cannot
+   * report.
    *
-   * @param stations the peers that send to this node. Their readings also show the problems of
-   *     sources that cannot report.
+   * @param unheard the names of those that have sent nothing since this node started. Such a
+   *     station may have died after its last beacon, which a broker has retained
    */
+  public record Stations(List<PeerView> views, Set<String> unheard) {
+    public static final Stations NONE = new Stations(List.of(), Set.of());
+  }
+
+  /** Returns the rows: first those with problems, then those with waiting files. */
   public static List<SourceRow> of(
       CollectStatus status,
-      List<PeerView> stations,
+      Stations stations,
       Function<String, List<Carriers.Loaded>> carriersOfOwn) {
     Set<String> present = new HashSet<>(Set.of(status.self()));
     Map<List<String>, KnownSource> sources = new HashMap<>();
@@ -72,7 +78,7 @@ public final class SourceList {
         problems.put(key, new TreeSet<>());
       }
     }
-    for (PeerView station : stations) {
+    for (PeerView station : stations.views()) {
       if (station.state().isReachable()) {
         present.add(station.label());
         sources.replaceAll((key, source) -> preferringLink(source, station));
@@ -99,6 +105,7 @@ public final class SourceList {
                 source,
                 problems.get(key),
                 present.contains(source.getStation()) && !source.hasCarried(),
+                stations.unheard().contains(source.getStation()),
                 source.getStation().equals(status.self())
                         && source.getSummary().getWaitingFiles() > 0
                     ? CarrierRow.of(carriersOfOwn.apply(source.getSource()))
@@ -142,6 +149,7 @@ public final class SourceList {
       KnownSource source,
       Set<CollectReading> problems,
       boolean present,
+      boolean unheard,
       Optional<List<CarrierRow>> carriers) {
     boolean isRemoved = status.removed().contains(source.getStation());
     // Rescued data comes without a report.
@@ -151,6 +159,7 @@ public final class SourceList {
             : Optional.empty();
     boolean outdated =
         !present
+            || unheard
             || (source.getSummary().getWaitingFiles() > 0
                 && status.nowMillis() - source.getReported() > FRESH_MILLIS);
     List<SourceLoss> losses = SourceLoss.of(source);

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -80,7 +81,7 @@ class HoldingsTest {
   private static List<SourceRow> reported(List<KnownSource> sources) {
     return SourceList.of(
         new CollectStatus("base", false, Map.of(), sources, NOW.toEpochMilli()),
-        List.of(),
+        Stations.NONE,
         name -> List.of());
   }
 

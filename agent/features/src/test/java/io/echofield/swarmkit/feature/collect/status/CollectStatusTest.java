@@ -20,6 +20,7 @@ import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -136,7 +137,7 @@ class CollectStatusTest {
     List<SourceRow> rows =
         SourceList.of(
             base(NOW + HOUR, report("s-10"), report("s-9"), report("z", SourceFault.Kind.LATE)),
-            List.of(),
+            Stations.NONE,
             name -> List.of());
     assertThat(rows).extracting(SourceRow::node).containsExactly("z", "s-9", "s-10");
     assertThat(rows.get(1).oldestAgeS()).contains(3_660L);
@@ -147,7 +148,7 @@ class CollectStatusTest {
   void aCarriedSourceWaitsForItsCarrierAndNotForALink() {
     KnownSource.Builder carried =
         report("a").setHold(CollectHold.NO_ROUTE).setCarried(CarriedContact.getDefaultInstance());
-    SourceRow row = SourceList.of(base(NOW, carried), List.of(), name -> List.of()).get(0);
+    SourceRow row = SourceList.of(base(NOW, carried), Stations.NONE, name -> List.of()).get(0);
     assertThat(row.text()).isEqualTo("waits for a carrier");
     assertThat(row.asOf()).contains(Documents.time(NOW));
   }
@@ -163,13 +164,27 @@ class CollectStatusTest {
         state ->
             SourceList.of(
                     base(NOW, doubled),
-                    List.of(new PeerView("a", state, "", NOW, Optional.empty(), Optional.empty())),
+                    new Stations(List.of(view(state)), Set.of()),
                     any -> List.of())
                 .get(0)
                 .asOf();
 
     assertThat(asOf.apply(PeerState.OK)).isEmpty();
     assertThat(asOf.apply(PeerState.OFFLINE)).contains(Documents.time(NOW - HOUR));
+  }
+
+  private static PeerView view(PeerState state) {
+    return new PeerView("a", state, "", NOW, Optional.empty(), Optional.empty());
+  }
+
+  @Test
+  void aRetainedBeaconAloneDoesNotMakeAReportCurrent() {
+    KnownSource.Builder idle =
+        report("a").setSummary(SourceSummary.getDefaultInstance()).setReported(NOW - HOUR);
+    Stations unheard = new Stations(List.of(view(PeerState.OK)), Set.of("a"));
+
+    assertThat(SourceList.of(base(NOW, idle), unheard, any -> List.of()).getFirst().asOf())
+        .contains(Documents.time(NOW - HOUR));
   }
 
   @Test
@@ -184,7 +199,9 @@ class CollectStatusTest {
     LongFunction<Optional<String>> asOf =
         millis ->
             SourceList.of(
-                    base(NOW, carried.setReported(millis)), List.of(station), any -> List.of())
+                    base(NOW, carried.setReported(millis)),
+                    new Stations(List.of(station), Set.of()),
+                    any -> List.of())
                 .get(0)
                 .asOf();
 
@@ -200,7 +217,7 @@ class CollectStatusTest {
         List.of(
             new Carriers.Loaded(Optional.empty(), NOW, false),
             new Carriers.Loaded(Optional.of("van-1"), NOW, true));
-    assertThat(SourceList.of(station(false, 1), List.of(), name -> carriers))
+    assertThat(SourceList.of(station(false, 1), Stations.NONE, name -> carriers))
         .extracting(SourceRow::text)
         .containsExactly("on van-1 and partly on a USB drive");
   }
@@ -219,7 +236,7 @@ class CollectStatusTest {
   }
 
   private static SourceRow rowOf(CollectStatus status) {
-    return SourceList.of(status, List.of(), name -> List.of()).get(0);
+    return SourceList.of(status, Stations.NONE, name -> List.of()).get(0);
   }
 
   private static CollectStatus acknowledge(CollectStatus status, String extent) {
@@ -347,7 +364,7 @@ class CollectStatusTest {
     assertThat(status.problems("/data")).isEmpty();
 
     CollectStatus replaced = status.withLedger(Set.of("base", last.getStation()), Map.of());
-    assertThat(SourceList.of(replaced, List.of(), name -> List.of())).isEmpty();
+    assertThat(SourceList.of(replaced, Stations.NONE, name -> List.of())).isEmpty();
   }
 
   @Test
@@ -356,7 +373,7 @@ class CollectStatusTest {
     source.getSummaryBuilder().clearWaitingFiles().getMessagesBuilder().setDropped(16);
     LongFunction<List<String>> texts =
         days ->
-            SourceList.of(base(NOW + days * 24 * HOUR, source), List.of(), name -> List.of())
+            SourceList.of(base(NOW + days * 24 * HOUR, source), Stations.NONE, name -> List.of())
                 .stream()
                 .map(SourceRow::text)
                 .toList();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,7 +107,7 @@ class ForgottenDeliveriesTest extends SourceStory {
     assertThat(lossesOnBase()).containsExactly("RESTORED 3 2..4");
     assertThat(
             SourceList.of(
-                statusOnBase().withLedger(Set.of(), Map.of()), List.of(), name -> List.of()))
+                statusOnBase().withLedger(Set.of(), Map.of()), Stations.NONE, name -> List.of()))
         .singleElement()
         .satisfies(row -> assertThat(row.text()).startsWith("3 files "));
 

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.feature.collect.files.station.BaseCopies.Copy;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -201,7 +202,7 @@ final class SourceAudit {
   private Optional<SourceRow> row() {
     CollectStatus status =
         new CollectStatus("base", false, Map.of(), registry.get(), station.now());
-    return SourceList.of(status, List.of(), name -> List.of()).stream()
+    return SourceList.of(status, Stations.NONE, name -> List.of()).stream()
         .filter(row -> station.home().startsWith(row.node() + "/"))
         .findAny();
   }

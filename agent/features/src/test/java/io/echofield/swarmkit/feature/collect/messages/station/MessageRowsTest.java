@@ -12,6 +12,7 @@ import io.echofield.swarmkit.feature.collect.messages.base.RowIndexFile;
 import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceList.Stations;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -74,7 +75,7 @@ class MessageRowsTest {
   }
 
   private SourceRow row() {
-    return SourceList.of(status(), List.of(), source -> List.of()).get(0);
+    return SourceList.of(status(), Stations.NONE, source -> List.of()).get(0);
   }
 
   private List<String> problems() {
