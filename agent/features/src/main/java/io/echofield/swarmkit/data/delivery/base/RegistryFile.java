@@ -1,23 +1,39 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.StateFile;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Keeps a {@link SourceRegistry} on disk, at most a minute behind. Thread-safe. */
+/**
+ * Keeps a {@link SourceRegistry} on disk, at most a minute behind. A new source or backlog is saved
+ * sooner, because its station may die before it reports again. Thread-safe.
+ */
 public final class RegistryFile implements AutoCloseable {
   private static final long SAVE_PAUSE_MILLIS = 60_000;
 
+  /** Data that arrives within this time, as most sensor messages do, causes no further write. */
+  private static final long BACKLOG_DELAY_MILLIS = 2_000;
+
   private final StateFile<KnownSources> file;
   private final SourceRegistry registry;
-  private final Worker worker = new Worker("collect-registry", this::save, this::save);
+  private final Worker worker = new Worker("collect-registry", this::saveIfDue, this::save);
   private volatile long nextSaveMillis = LinkThread.monoMillis();
+
+  /** For each source of the last save, whether it had a backlog. */
+  @GuardedBy("this")
+  private Map<SourceKey, Boolean> savedBacklogs = Map.of();
 
   public RegistryFile(Path path) {
     this.file = new StateFile<>(FileTrees.REAL, path, KnownSources.parser());
@@ -25,7 +41,8 @@ public final class RegistryFile implements AutoCloseable {
         new SourceRegistry(
             file.read().orElse(KnownSources.getDefaultInstance()), System::currentTimeMillis);
     registry.setSaver(this::save);
-    registry.setChangeListener(() -> worker.schedule(nextSaveMillis - LinkThread.monoMillis()));
+    registry.setChangeListener(
+        () -> worker.schedule(Math.min(BACKLOG_DELAY_MILLIS, millisUntilSave())));
   }
 
   /**
@@ -45,9 +62,33 @@ public final class RegistryFile implements AutoCloseable {
     return registry;
   }
 
+  private long millisUntilSave() {
+    return nextSaveMillis - LinkThread.monoMillis();
+  }
+
+  private synchronized void saveIfDue() {
+    if (millisUntilSave() <= 0 || !registry.all().stream().allMatch(this::canWait)) {
+      save();
+    } else {
+      worker.schedule(millisUntilSave());
+    }
+  }
+
+  private synchronized boolean canWait(KnownSource source) {
+    Boolean hadBacklog = savedBacklogs.get(SourceKey.of(source));
+    return hadBacklog != null && (hadBacklog || !hasBacklog(source));
+  }
+
+  private static boolean hasBacklog(KnownSource source) {
+    return source.getSummary().getWaitingFiles() > 0;
+  }
+
   private synchronized void save() {
     nextSaveMillis = LinkThread.monoMillis() + SAVE_PAUSE_MILLIS;
-    if (!file.save(KnownSources.newBuilder().addAllSources(registry.all()).build())) {
+    List<KnownSource> sources = registry.all();
+    savedBacklogs =
+        sources.stream().collect(Collectors.toMap(SourceKey::of, RegistryFile::hasBacklog));
+    if (!file.save(KnownSources.newBuilder().addAllSources(sources).build())) {
       worker.schedule(SAVE_PAUSE_MILLIS);
     }
   }

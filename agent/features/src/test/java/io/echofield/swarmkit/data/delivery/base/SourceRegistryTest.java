@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.data.delivery.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
@@ -9,6 +10,7 @@ import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry.Recency;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.CountedLoss;
@@ -22,6 +24,7 @@ import io.echofield.swarmkit.wire.collect.Unreturned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -134,6 +137,26 @@ class SourceRegistryTest {
         assertThat(file.registry().recordReport(KEY, lost(files).build(), true)).isTrue();
         file.registry().saveIfUrgent();
         assertThat(RegistryFile.load(path).getSources(0).getLostHashesCount()).isEqualTo(files);
+      }
+    }
+  }
+
+  @Test
+  @Needs.Time
+  void aNewSourceAndItsBacklogAreSavedLongBeforeTheMinuteEnds(@TempDir Path folder) {
+    Path path = folder.resolve("sources");
+    try (RegistryFile file = new RegistryFile(path)) {
+      assertThat(file.registry().recordReport(new SourceKey("a", "b"), lost(1).build(), true))
+          .isTrue();
+      file.registry().saveIfUrgent();
+      for (long files : List.of(0L, 5L)) {
+        SourceReport.Builder report = SourceReport.newBuilder();
+        report.getSummaryBuilder().setWaitingFiles(files);
+        assertThat(file.registry().recordReport(KEY, report.build(), true)).isTrue();
+
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .until(() -> RegistryFile.load(path).getSourcesList().equals(file.registry().all()));
       }
     }
   }
