@@ -218,10 +218,14 @@ final class Fetch implements AutoCloseable {
     TaskOutput output = AnswerFields.of(task.query("task.output")).as(TaskOutput.class);
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       SilenceReport silence = new SilenceReport(globals, line::close);
-      for (int polls = 1;
-          output.transfer().filter(this::isUnderWay).isPresent() && !hasAllData(output);
-          polls++) {
+      // An agent that has restarted reports no bytes until the machine is back.
+      boolean hasBegun = false;
+      for (int polls = 1; output.transfer().isPresent() && !hasAllData(output); polls++) {
         TransferRow transfer = output.transfer().get();
+        hasBegun |= transfer.bytes().isPresent();
+        if (!isUnderWay(transfer, hasBegun)) {
+          break;
+        }
         silence.update(transfer.node(), !transfer.isHeldBy(Obstacle.AWAY));
         if (polls == POLLS_BEFORE_HINT && transfer.bytes().orElse(0L) == 0) {
           explain(task, transfer, line);
@@ -306,15 +310,14 @@ final class Fetch implements AutoCloseable {
    * Whether to keep waiting. A link that drops mid-transfer is usually back soon, so that does not
    * end the wait.
    */
-  private boolean isUnderWay(TransferRow transfer) {
+  private boolean isUnderWay(TransferRow transfer, boolean hasBegun) {
     if (transfer.waits().isEmpty()) {
       return transfer.status().isUnfinished();
     }
     return switch (transfer.waits().get()) {
       case METERED -> false;
       case BUDGET -> options.shouldWait();
-      case AWAY, NARROW, GONE, FULL, UNKNOWN ->
-          options.shouldWait() || transfer.bytes().isPresent();
+      case AWAY, NARROW, GONE, FULL, UNKNOWN -> options.shouldWait() || hasBegun;
     };
   }
 
