@@ -384,14 +384,8 @@ public final class SwarmFormatter {
   public static List<String> backlogWarning(String station, List<SourceRow> sources) {
     List<String> waiting =
         sources.stream()
-            .filter(row -> row.node().equals(station) && row.waiting().orElse(0L) > 0)
-            .map(row ->
-                "  "
-                    + row.source()
-                    + ": "
-                    + Plural.of(
-                        row.waiting().orElseThrow(),
-                        row.waitingFiles().isPresent() ? "file" : "message"))
+            .filter(row -> row.node().equals(station))
+            .flatMap(row -> backlog(row).map(text -> "  " + row.source() + ": " + text).stream())
             .toList();
     return waiting.isEmpty()
         ? List.of()
@@ -400,6 +394,16 @@ public final class SwarmFormatter {
             .addAll(waiting)
             .add("It is lost unless a carrier has it, or the machine joins again with its disk.")
             .toList();
+  }
+
+  private static Optional<String> backlog(SourceRow row) {
+    long waiting = row.waiting().orElse(0L);
+    if (waiting > 0) {
+      return Optional.of(Plural.of(waiting, row.waitingFiles().isPresent() ? "file" : "message"));
+    }
+    return row.isInDoubt()
+        ? Optional.of("possibly some, because its state is unconfirmed")
+        : Optional.empty();
   }
 
   /** Reports that a member was removed, and which invitations were withdrawn as a result. */

@@ -51,10 +51,15 @@ class SwarmRemoveTest {
     agent.answers(
         "file.list",
         """
-        {"schema": "x", "sources": [{"node": "lost", "source": "camera", "waiting_files": 3}]}
+        {"schema": "x", "sources": [
+          {"node": "lost", "source": "camera", "waiting_files": 3},
+          {"node": "lost", "source": "restored", "waiting_files": 0, "waits": "out_of_step"},
+          {"node": "lost", "source": "idle", "waiting_files": 0}]}
         """);
 
     assertThat(agent.run(("swarm remove " + arguments).split(" ", -1))).isZero();
-    assertThat(agent.err()).contains("lost had not delivered", "camera: 3 files");
+    assertThat(agent.err())
+        .contains("lost had not delivered", "camera: 3 files", "restored: possibly some")
+        .doesNotContain("idle");
   }
 }
