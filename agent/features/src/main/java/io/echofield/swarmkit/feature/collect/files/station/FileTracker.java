@@ -558,7 +558,8 @@ final class FileTracker implements FileDeleter.Changes {
 
   /**
    * Returns the state of a wait for the files that were settling at some time. Later files do not
-   * prolong it, and it ends when even a file that keeps changing is sent.
+   * prolong it, and it ends when even a file that keeps changing is sent. It also covers the search
+   * for a deleted file, which the carrier would otherwise report as waiting.
    */
   Settling settlingSince(long sinceMillis) {
     long now = clock.getAsLong();
@@ -580,7 +581,8 @@ final class FileTracker implements FileDeleter.Changes {
       }
       return true;
     });
-    return new Settling(sinceMillis, !unsettled.isEmpty() && !hasEnded, List.copyOf(unsettled));
+    boolean waits = !unsettled.isEmpty() || files.missing().seeksUndelivered(sinceMillis);
+    return new Settling(sinceMillis, waits && !hasEnded, List.copyOf(unsettled));
   }
 
   private boolean isUnsettled(TrackedFile file, long nowMillis) {

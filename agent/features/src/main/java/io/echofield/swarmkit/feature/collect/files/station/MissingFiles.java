@@ -221,6 +221,14 @@ final class MissingFiles {
     renames.all().forEach(sought -> renames.remove(sought.key()));
   }
 
+  /** Whether a file that had vanished by this time, before its delivery, is still being sought. */
+  boolean seeksUndelivered(long vanishedMillis) {
+    return renames.all().stream()
+        .filter(sought -> sought.sinceMillis() <= vanishedMillis)
+        .map(sought -> index.get(sought.key()))
+        .anyMatch(file -> file.is(Mark.MISSING) && file.stage().hasUndeliveredData());
+  }
+
   /** Returns when a scan is wanted. */
   long nextSearchMillis() {
     return searchMillis;

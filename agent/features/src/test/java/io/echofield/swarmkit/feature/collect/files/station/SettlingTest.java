@@ -45,6 +45,18 @@ class SettlingTest {
   }
 
   @Test
+  void aWaitingFileThatWasJustDeletedIsCountedAsLostFirst() throws IOException {
+    write("a.jpg", 10);
+    sim.run(40);
+    sim.remove("a.jpg");
+    sim.run(1);
+
+    assertThat(waitedSeconds(second -> {})).isBetween(25, 35);
+    assertThat(sim.summary().getWaitingFiles()).isZero();
+    assertThat(sim.summary().getLosses(0).getFiles()).isOne();
+  }
+
+  @Test
   void laterFilesDoNotProlongTheWait() throws IOException {
     write("a.jpg", 10);
     sim.run(10);
