@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a {@link SourceRegistry} on disk, at most a minute behind. A new source or backlog is saved
- * sooner, because its station may die before it reports again. Thread-safe.
+ * Keeps a {@link SourceRegistry} on disk, at most a minute behind. A new source or a larger backlog
+ * is saved sooner, because its station may die before it reports again. Thread-safe.
  */
 public final class RegistryFile implements AutoCloseable {
   private static final long SAVE_PAUSE_MILLIS = 60_000;
@@ -31,9 +31,9 @@ public final class RegistryFile implements AutoCloseable {
   private final Worker worker = new Worker("collect-registry", this::saveIfDue, this::save);
   private volatile long nextSaveMillis = LinkThread.monoMillis();
 
-  /** For each source of the last save, whether it had a backlog. */
+  /** The waiting files or messages of each source, at the last save. */
   @GuardedBy("this")
-  private Map<SourceKey, Boolean> savedBacklogs = Map.of();
+  private Map<SourceKey, Long> savedBacklogs = Map.of();
 
   public RegistryFile(Path path) {
     this.file = new StateFile<>(FileTrees.REAL, path, KnownSources.parser());
@@ -67,27 +67,26 @@ public final class RegistryFile implements AutoCloseable {
   }
 
   private synchronized void saveIfDue() {
-    if (millisUntilSave() <= 0 || !registry.all().stream().allMatch(this::canWait)) {
+    if (millisUntilSave() <= 0 || registry.all().stream().anyMatch(this::isNewOrHasGrown)) {
       save();
     } else {
       worker.schedule(millisUntilSave());
     }
   }
 
-  private synchronized boolean canWait(KnownSource source) {
-    Boolean hadBacklog = savedBacklogs.get(SourceKey.of(source));
-    return hadBacklog != null && (hadBacklog || !hasBacklog(source));
+  private synchronized boolean isNewOrHasGrown(KnownSource source) {
+    return backlog(source) > savedBacklogs.getOrDefault(SourceKey.of(source), -1L);
   }
 
-  private static boolean hasBacklog(KnownSource source) {
-    return source.getSummary().getWaitingFiles() > 0;
+  private static long backlog(KnownSource source) {
+    return source.getSummary().getWaitingFiles();
   }
 
   private synchronized void save() {
     nextSaveMillis = LinkThread.monoMillis() + SAVE_PAUSE_MILLIS;
     List<KnownSource> sources = registry.all();
     savedBacklogs =
-        sources.stream().collect(Collectors.toMap(SourceKey::of, RegistryFile::hasBacklog));
+        sources.stream().collect(Collectors.toMap(SourceKey::of, RegistryFile::backlog));
     if (!file.save(KnownSources.newBuilder().addAllSources(sources).build())) {
       worker.schedule(SAVE_PAUSE_MILLIS);
     }

@@ -149,7 +149,7 @@ class SourceRegistryTest {
       assertThat(file.registry().recordReport(new SourceKey("a", "b"), lost(1).build(), true))
           .isTrue();
       file.registry().saveIfUrgent();
-      for (long files : List.of(0L, 5L)) {
+      for (long files : List.of(0L, 4L, 5L)) {
         SourceReport.Builder report = SourceReport.newBuilder();
         report.getSummaryBuilder().setWaitingFiles(files);
         assertThat(file.registry().recordReport(KEY, report.build(), true)).isTrue();
