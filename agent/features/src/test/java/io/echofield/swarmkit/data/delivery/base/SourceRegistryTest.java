@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
@@ -24,7 +24,6 @@ import io.echofield.swarmkit.wire.collect.Unreturned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -154,9 +153,7 @@ class SourceRegistryTest {
         report.getSummaryBuilder().setWaitingFiles(files);
         assertThat(file.registry().recordReport(KEY, report.build(), true)).isTrue();
 
-        await()
-            .atMost(Duration.ofSeconds(30))
-            .until(() -> RegistryFile.load(path).getSourcesList().equals(file.registry().all()));
+        await().until(() -> RegistryFile.load(path).getSourcesList().equals(file.registry().all()));
       }
     }
   }
