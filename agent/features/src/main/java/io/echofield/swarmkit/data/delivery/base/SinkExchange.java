@@ -144,7 +144,7 @@ public final class SinkExchange implements AutoCloseable {
   /** Decides about a parcel of data. Its source gets a receipt even if it is not needed. */
   public Cargo.Need need(SourceKey key, Parcel parcel) {
     return sink.isValid(parcel) && registry.oweReceipt(key, parcel.origin())
-        ? sink.need(key, parcel)
+        ? needDurably(key, parcel)
         : Cargo.Need.NEVER;
   }
 
@@ -154,7 +154,14 @@ public final class SinkExchange implements AutoCloseable {
       return Cargo.Need.NEVER;
     }
     registry.onRescue(key);
-    return sink.need(key, parcel);
+    return needDurably(key, parcel);
+  }
+
+  /** The carrier deletes a parcel that is not needed, so what it has shown is saved first. */
+  private Cargo.Need needDurably(SourceKey key, Parcel parcel) {
+    Cargo.Need need = sink.need(key, parcel);
+    registry.saveIfUrgent();
+    return need;
   }
 
   /** See {@link Sink#unload}. */

@@ -79,7 +79,10 @@ public final class SourceRegistry {
     saver = blockingSaver;
   }
 
-  /** Saves a change of losses or of the hold OUT_OF_STEP, which no source may repeat for weeks. */
+  /**
+   * Saves a change that no source may repeat for weeks: of losses, of the hold OUT_OF_STEP, or one
+   * that a carrier has brought.
+   */
   void saveIfUrgent() {
     if (hasUrgentChange.getAndSet(false)) {
       saver.run();
@@ -455,9 +458,17 @@ public final class SourceRegistry {
         || !before.getUnreturned().equals(known.getUnreturned())
         || !before.getLostHashesList().equals(known.getLostHashesList())
         || before.getFoundFiles() != known.getFoundFiles()
-        || ReportedSummaries.isOutOfStep(before) != ReportedSummaries.isOutOfStep(known)) {
+        || ReportedSummaries.isOutOfStep(before) != ReportedSummaries.isOutOfStep(known)
+        || isCarriedChange(before, known)) {
       hasUrgentChange.set(true);
     }
     changeListener.run();
+  }
+
+  private static boolean isCarriedChange(KnownSource before, KnownSource known) {
+    return known.hasCarried()
+        && !(before.getCarried().equals(known.getCarried())
+            && before.getSummary().equals(known.getSummary())
+            && before.getReported() == known.getReported());
   }
 }

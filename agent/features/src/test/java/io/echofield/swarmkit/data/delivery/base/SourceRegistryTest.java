@@ -24,6 +24,7 @@ import io.echofield.swarmkit.wire.collect.Unreturned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,6 +139,28 @@ class SourceRegistryTest {
         assertThat(RegistryFile.load(path).getSources(0).getLostHashesCount()).isEqualTo(files);
       }
     }
+  }
+
+  @Test
+  void whatACarrierBringsIsSavedBeforeItLeaves() {
+    List<Long> savedBacklogs = new ArrayList<>();
+    registry.setSaver(() -> savedBacklogs.add(registry.get(KEY).getSummary().getWaitingFiles()));
+    SourceReport.Builder report = SourceReport.newBuilder();
+    report.getSummaryBuilder().setWaitingFiles(3).getMessagesBuilder().setEnd(3);
+    List<Runnable> steps =
+        List.of(
+            () -> carry(report, 1),
+            () -> registry.oweReceipt(KEY, loadedAt(1).origin()),
+            () -> registry.oweReceipt(KEY, loadedAt(1).origin()),
+            () -> registry.recordCarriedPiece(KEY, 1, summary -> summary.setWaitingFiles(2)),
+            () -> registry.recordPublished(KEY, 3, true));
+
+    for (Runnable step : steps) {
+      step.run();
+      registry.saveIfUrgent();
+    }
+
+    assertThat(savedBacklogs).as("the repeated step saves nothing").containsExactly(3L, 3L, 2L, 0L);
   }
 
   @Test
