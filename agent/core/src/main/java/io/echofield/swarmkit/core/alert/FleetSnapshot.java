@@ -150,6 +150,22 @@ final class FleetSnapshot {
         .map(back -> back > sinceMillis ? back : now.wallMillis());
   }
 
+  /**
+   * Returns when an overdue machine made a stop that was too short to show it as back. Its longest
+   * absence has begun again with that stop, so the incident is over.
+   */
+  Optional<Long> shortStopMillis(Author machine, Incident incident, AlertIndex alertIndex) {
+    if (incident.kind() != Kind.LATE
+        || !alertIndex.hasLongestAbsence(machine)
+        || isOngoing(machine, incident.kind(), incident.subject())) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(views.get(machine))
+        .filter(view -> !view.state().isReachable())
+        .map(PeerView::lastSeenWallMillis)
+        .filter(lastSeen -> lastSeen > incident.sinceMillis());
+  }
+
   /** Whether a machine seems reachable again, but this is not certain yet. */
   boolean appearsRecovered(Author machine, Kind kind, String subject) {
     return !isOngoing(machine, kind, subject)

@@ -51,7 +51,9 @@ final class OpenIncidents {
     long until = 0;
     for (Author machine : each.unresolvedMachines()) {
       Optional<Long> time =
-          fleet.recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis());
+          fleet
+              .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+              .or(() -> fleet.shortStopMillis(machine, each, alertIndex));
       if (time.isPresent() && fleet.isOutdated(machine, each)) {
         time = Optional.empty();
       }

@@ -32,6 +32,22 @@ class OverdueAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  void aStopOfAFewSecondsBringsAnAllClearToo() {
+    record(
+        "presence", AlertTasks.availability(mast.author(), Availability.absentUpTo(20 * MINUTE)));
+    mast.cut(near);
+    run(40);
+
+    mast.heal(near);
+    swarm.run(5_000);
+    mast.cutWithWill(near, 1_000);
+    swarm.run(2_000);
+    run(5);
+
+    assertThat(told).containsExactly("BEGUN LATE  [mast] []", "BACK LATE  [mast] []");
+  }
+
+  @Test
   void anotherSenderJudgesVisitsOnlyInPlaceOfTheBase() {
     assertThat(judgesVisits(mast)).isFalse();
     mast.command(AlertTasks.senderDeclaration(true));
