@@ -2,8 +2,8 @@ package io.echofield.swarmkit.core.node.peer;
 
 import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.id.LinkName;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The notices of broken connections that no message of their peer has followed yet. A broker
@@ -12,7 +12,7 @@ import java.util.Map;
 final class DisconnectNotices {
   private record Notice(LinkName link, long session) {}
 
-  private final Map<String, Notice> noticeByName = new HashMap<>();
+  private final Map<String, Notice> noticeByName = new TreeMap<>();
 
   /** Keeps a notice, unless there are as many as peers may be: anyone can publish one. */
   void add(LinkName link, String name, long session) {
