@@ -24,6 +24,8 @@ final class FailureDetector {
    */
   private static final int FEED_TIMEOUT_FACTOR = 4;
 
+  private static final String UNHEARD = "nothing received from it since this node started";
+
   private static final int RELAY_HOPS_MAX = 8;
   private static final int READINGS_MAX = 3;
 
@@ -31,7 +33,7 @@ final class FailureDetector {
   private final long beaconMillis;
   private final Map<Author, KnownPeer> peers;
   private final Map<Author, BeaconInterval> intervalByLivePeer;
-  private final Map<Author, Long> freshMillisByPeer;
+  private final Map<Author, RetainedBeacon> retainedByPeer;
   private final Function<Peer, String> labels;
 
   /**
@@ -39,21 +41,20 @@ final class FailureDetector {
    *
    * @param peers the known peers; all three maps are shared with the health board
    * @param intervalByLivePeer the peers that were reachable since this process started
-   * @param freshMillisByPeer how long each peer's retained message stays fresh, if that differs
-   *     from the default
+   * @param retainedByPeer the retained beacons that announce their successors
    */
   FailureDetector(
       long maxAgeMillis,
       long beaconMillis,
       Map<Author, KnownPeer> peers,
       Map<Author, BeaconInterval> intervalByLivePeer,
-      Map<Author, Long> freshMillisByPeer,
+      Map<Author, RetainedBeacon> retainedByPeer,
       Function<Peer, String> labels) {
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
     this.peers = peers;
     this.intervalByLivePeer = intervalByLivePeer;
-    this.freshMillisByPeer = freshMillisByPeer;
+    this.retainedByPeer = retainedByPeer;
     this.labels = labels;
   }
 
@@ -104,9 +105,10 @@ final class FailureDetector {
       String reason = via.label() + " is " + via.state().word();
       return newView(via.state(), reason, via.sinceWallMillis(), known);
     }
-    long fresh = freshMillisByPeer.getOrDefault(peer.author(), FRESH_BEACONS * beaconMillis);
-    if (quiet > fresh && !intervalByLivePeer.containsKey(peer.author()) && !known.viaFeed()) {
-      return silentView("nothing received from it since this node started", lastSeen, known);
+    RetainedBeacon retained = retainedByPeer.get(peer.author());
+    long fresh = retained == null ? FRESH_BEACONS * beaconMillis : retained.freshMillis();
+    if (quiet > fresh && !isHeardSinceStart(known)) {
+      return silentView(UNHEARD, lastSeen, known);
     }
     long longest = Math.max(maxAgeMillis, silenceTimeoutMillis(known));
     if (quiet > longest) {
@@ -125,7 +127,27 @@ final class FailureDetector {
       return newView(
           PeerState.SUSPECT, "nothing received for " + Spans.approximate(quiet), lastSeen, known);
     }
+    if (suspectEarly && state.isReachable() && isUnconfirmed(known, now)) {
+      return newView(PeerState.SUSPECT, UNHEARD, lastSeen, known);
+    }
     return newView(state, reason(report), known.stateSince(), known);
+  }
+
+  /** Whether more than a stored or retained message shows that a peer is running. */
+  boolean isHeardSinceStart(KnownPeer known) {
+    return known.viaFeed() || intervalByLivePeer.containsKey(known.peer().author());
+  }
+
+  /**
+   * Whether no live beacon has followed a retained one in time. A peer that dies while its broker
+   * is down leaves no will.
+   */
+  private boolean isUnconfirmed(KnownPeer known, long now) {
+    RetainedBeacon retained = retainedByPeer.get(known.peer().author());
+    return retained != null
+        && known.via().isEmpty()
+        && !isHeardSinceStart(known)
+        && retained.isUnconfirmed(known.peer().lastSeenWallMillis(), now);
   }
 
   /** Returns the silence timeout of a reachable peer. */

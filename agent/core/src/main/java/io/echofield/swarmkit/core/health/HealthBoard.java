@@ -53,8 +53,8 @@ public final class HealthBoard {
   // Beacon intervals of the peers that have been reachable since the process started.
   private final SortedMap<Author, BeaconInterval> intervalByLivePeer = new TreeMap<>();
 
-  // How long each peer's retained message stays fresh. Not persisted.
-  private final SortedMap<Author, Long> freshMillisByPeer = new TreeMap<>();
+  // Not persisted.
+  private final SortedMap<Author, RetainedBeacon> retainedByPeer = new TreeMap<>();
   // For each peer restored from a disk image, the time of its last report before that. Not
   // persisted.
   private final SortedMap<Author, Long> supersededUntilByPeer = new TreeMap<>();
@@ -83,7 +83,7 @@ public final class HealthBoard {
             beaconMillis,
             peerByAuthor,
             intervalByLivePeer,
-            freshMillisByPeer,
+            retainedByPeer,
             this::label);
   }
 
@@ -108,7 +108,7 @@ public final class HealthBoard {
     earlier.peerByAuthor.values().forEach(this::put);
     restoredPeers.addAll(earlier.restoredPeers);
     intervalByLivePeer.putAll(earlier.intervalByLivePeer);
-    freshMillisByPeer.putAll(earlier.freshMillisByPeer);
+    retainedByPeer.putAll(earlier.retainedByPeer);
     supersededUntilByPeer.putAll(earlier.supersededUntilByPeer);
   }
 
@@ -135,6 +135,7 @@ public final class HealthBoard {
   public List<Peer> onClockStep(ClockStep step) {
     expectedNodes.onClockStep(step);
     intervalByLivePeer.replaceAll((author, interval) -> interval.adjustedFor(step));
+    retainedByPeer.replaceAll((author, beacon) -> beacon.adjustedFor(step));
     List<Peer> changed = new ArrayList<>();
     for (KnownPeer before : List.copyOf(peerByAuthor.values())) {
       KnownPeer moved = before.adjustedFor(step);
@@ -429,10 +430,17 @@ public final class HealthBoard {
    *
    * @param rarelyUpdated whether the peer updates it so rarely that it stays fresh for the maximum
    *     report age
+   * @param liveWithinMillis the time within which a live message must follow; 0 if none must
    */
-  public void onRetainedMessage(Author author, boolean rarelyUpdated) {
+  public void onRetainedMessage(
+      Author author, boolean rarelyUpdated, long liveWithinMillis, long nowWallMillis) {
     if (peerByAuthor.containsKey(author)) {
-      freshMillisByPeer.put(author, rarelyUpdated ? maxAgeMillis : reportIntervalMillis());
+      long freshMillis = rarelyUpdated ? maxAgeMillis : reportIntervalMillis();
+      Optional<BeaconInterval> next =
+          liveWithinMillis > 0
+              ? Optional.of(new BeaconInterval(nowWallMillis, false, liveWithinMillis))
+              : Optional.empty();
+      retainedByPeer.put(author, new RetainedBeacon(freshMillis, next));
     }
   }
 
@@ -576,7 +584,7 @@ public final class HealthBoard {
   private Optional<Peer> drop(Author author) {
     Optional<Peer> gone = Optional.ofNullable(peerByAuthor.remove(author)).map(KnownPeer::peer);
     intervalByLivePeer.remove(author);
-    freshMillisByPeer.remove(author);
+    retainedByPeer.remove(author);
     restoredPeers.remove(author);
     supersededUntilByPeer.remove(author);
     carriedReports.forget(author);
@@ -616,7 +624,7 @@ public final class HealthBoard {
   /** Whether more than a stored or retained message shows that a peer is running. */
   public boolean isHeardSinceStart(Author author) {
     KnownPeer known = peerByAuthor.get(author);
-    return intervalByLivePeer.containsKey(author) || (known != null && known.viaFeed());
+    return known != null && failureDetector.isHeardSinceStart(known);
   }
 
   /** Returns all peers in the order of key ids. */

@@ -160,13 +160,15 @@ public final class PeerTracker {
     long promisedMillis = viaFeed ? announced : Math.max(announced, unsubscribedMillis);
     if (!retained) {
       node.board.onLiveMessage(sender, isRadio.test(received.link()), promisedMillis);
-    } else if (promisedMillis > 0) {
-      boolean seldom = unsubscribedMillis > 0 || beacon.linkUsage().feedRole().readsFeed();
-      node.board.onRetainedMessage(sender, seldom);
-    }
-    if (!retained) {
       notices.onPeerAlive(update.name());
-    } else if (notices.take(received.link(), update.name(), update.session())) {
+      return after.isPresent();
+    }
+    if (promisedMillis > 0) {
+      boolean seldom = unsubscribedMillis > 0 || beacon.linkUsage().feedRole().readsFeed();
+      boolean answers = !seldom && node.engine.reachability().isLan(received.link());
+      node.board.onRetainedMessage(sender, seldom, answers ? announced : 0, node.now.wallMillis());
+    }
+    if (notices.take(received.link(), update.name(), update.session())) {
       var _ = node.board.onDisconnectNotice(update.name(), update.session(), node.now.wallMillis());
     }
     return after.isPresent();

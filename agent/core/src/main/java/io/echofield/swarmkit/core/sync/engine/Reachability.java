@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.core.sync.LinkLimits.Medium;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import java.util.Comparator;
 import java.util.List;
@@ -80,6 +81,12 @@ public final class Reachability {
   public boolean isMetered(LinkName name) {
     LinkSession link = links.get(name);
     return link != null && link.limits.metered();
+  }
+
+  /** Returns whether a link is a broker or hub on which all peers are heard as they send. */
+  public boolean isLan(LinkName name) {
+    LinkSession link = links.get(name);
+    return link != null && link.limits.medium() == Medium.LAN;
   }
 
   /** Returns whether this node reads only the feed of a link. */

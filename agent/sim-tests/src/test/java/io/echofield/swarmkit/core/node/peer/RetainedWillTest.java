@@ -2,6 +2,8 @@ package io.echofield.swarmkit.core.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RetainedWillTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
+  private static final long MAX_AGE = 15 * MINUTE;
 
   private final VirtualSwarm swarm = VirtualSwarm.closed(1);
   private final VirtualCell broker = swarm.cell("broker");
@@ -25,6 +28,7 @@ class RetainedWillTest {
   @BeforeEach
   void start() {
     broker.publishesWills = true;
+    swarm.nodes().forEach(node -> node.maxAgeMillis = MAX_AGE);
     swarm.startAll();
     swarm.run(MINUTE);
   }
@@ -48,6 +52,38 @@ class RetainedWillTest {
     swarm.run(10 * SECOND);
     station.crash();
     swarm.run(SECOND);
+  }
+
+  @Test
+  void aStationThatLeftNoWillIsSuspectAMinuteAfterTheStart() {
+    broker.publishesWills = false;
+    base.crash();
+    restartAndKillTheStation();
+
+    base.start();
+    swarm.run(MINUTE + 5 * SECOND);
+
+    PeerView view = base.core().board().view(station.author(), base.wallMillis()).orElseThrow();
+    assertThat(view.state()).isEqualTo(PeerState.SUSPECT);
+    assertThat(view.reason()).isEqualTo("nothing received from it since this node started");
+  }
+
+  @ParameterizedTest(name = "{0} further nodes")
+  @ValueSource(ints = {0, 1, 20})
+  void aRunningStationIsNeverSuspectAfterTheStart(int further) {
+    for (int number = 0; number < further; number++) {
+      VirtualNode other = swarm.node("n" + number, broker);
+      other.maxAgeMillis = MAX_AGE;
+      other.start();
+    }
+    swarm.run(14 * MINUTE);
+    base.crash();
+    base.start();
+
+    for (int second = 0; second < 400; second++) {
+      swarm.run(SECOND);
+      assertThat(isStationReachable()).as("after %d s", second).isTrue();
+    }
   }
 
   @Test
