@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.core.node.peer;
 
 import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The notices of broken connections that no message of their peer has followed yet. A broker
@@ -12,13 +12,11 @@ import java.util.TreeMap;
 final class DisconnectNotices {
   private record Notice(LinkName link, long session) {}
 
-  private final Map<String, Notice> noticeByName = new TreeMap<>();
+  // Bounded, because anyone can publish a notice.
+  private final Map<String, Notice> noticeByName = BoundedMap.lru(HealthBoard.PEERS_MAX);
 
-  /** Keeps a notice, unless there are as many as peers may be: anyone can publish one. */
   void add(LinkName link, String name, long session) {
-    if (noticeByName.size() < HealthBoard.PEERS_MAX || noticeByName.containsKey(name)) {
-      noticeByName.put(name, new Notice(link, session));
-    }
+    noticeByName.put(name, new Notice(link, session));
   }
 
   /** Removes the notice that ended this session on this link, and returns whether there was one. */
