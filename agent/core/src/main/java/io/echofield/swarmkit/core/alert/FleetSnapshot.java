@@ -128,7 +128,8 @@ final class FleetSnapshot {
    * Returns when a machine came back or recovered, by this node's wall clock; empty if it did not.
    * A planned shutdown after the incident began shows that the machine was back.
    */
-  Optional<Long> recoveryTimeMillis(Author machine, Kind kind, String subject, long sinceMillis) {
+  Optional<Long> recoveryTimeMillis(
+      Author machine, Kind kind, String subject, long sinceMillis, AlertIndex alertIndex) {
     PeerView view = views.get(machine);
     if (view == null
         || isOngoing(machine, kind, subject)
@@ -137,6 +138,10 @@ final class FleetSnapshot {
     } else if (isDecidedByCarrier(machine, kind) || (kind == Kind.LATE && view.isCarried())) {
       return Optional.of(view.reportedWallMillis()).filter(reported -> reported > sinceMillis);
     } else if (!view.state().isReachable()) {
+      if (kind == Kind.LATE && alertIndex.hasLongestAbsence(machine)) {
+        // Even the shortest stop begins the longest absence again.
+        return Optional.of(view.lastSeenWallMillis()).filter(lastSeen -> lastSeen > sinceMillis);
+      }
       return isStillShutDown(machine, kind)
           ? Optional.empty()
           : shutdownTimeAfter(view, sinceMillis);
@@ -148,22 +153,6 @@ final class FleetSnapshot {
                 ? readings.recoveredMillis(machine, Incident.readings(subject), sinceMillis, now)
                 : there)
         .map(back -> back > sinceMillis ? back : now.wallMillis());
-  }
-
-  /**
-   * Returns when an overdue machine made a stop that was too short to show it as back. Its longest
-   * absence has begun again with that stop, so the incident is over.
-   */
-  Optional<Long> shortStopMillis(Author machine, Incident incident, AlertIndex alertIndex) {
-    if (incident.kind() != Kind.LATE
-        || !alertIndex.hasLongestAbsence(machine)
-        || isOngoing(machine, incident.kind(), incident.subject())) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(views.get(machine))
-        .filter(view -> !view.state().isReachable())
-        .map(PeerView::lastSeenWallMillis)
-        .filter(lastSeen -> lastSeen > incident.sinceMillis());
   }
 
   /** Whether a machine seems reachable again, but this is not certain yet. */

@@ -51,9 +51,8 @@ final class OpenIncidents {
     long until = 0;
     for (Author machine : each.unresolvedMachines()) {
       Optional<Long> time =
-          fleet
-              .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
-              .or(() -> fleet.shortStopMillis(machine, each, alertIndex));
+          fleet.recoveryTimeMillis(
+              machine, each.kind(), each.subject(), each.sinceMillis(), alertIndex);
       if (time.isPresent() && fleet.isOutdated(machine, each)) {
         time = Optional.empty();
       }

@@ -136,7 +136,7 @@ final class PendingIncidents {
   }
 
   /** Returns the incident as it is now; empty if it no longer needs an alert. */
-  private static Optional<PendingIncident> refresh(PendingIncident each, FleetSnapshot fleet) {
+  private Optional<PendingIncident> refresh(PendingIncident each, FleetSnapshot fleet) {
     SortedMap<Author, Long> machines = new TreeMap<>();
     each.machines()
         .forEach((machine, back) -> {
@@ -151,7 +151,8 @@ final class PendingIncidents {
             machines.put(machine, back);
           } else {
             fleet
-                .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+                .recoveryTimeMillis(
+                    machine, each.kind(), each.subject(), each.sinceMillis(), alertIndex)
                 .or(() ->
                     fleet.appearsRecovered(machine, each.kind(), each.subject())
                         ? Optional.of(0L)

@@ -269,7 +269,7 @@ final class IncidentTexts {
     } else if (alert.kind() == Kind.LATE) {
       boolean visited =
           alert.machines().stream().allMatch(each -> each.carriedMillis().isPresent());
-      String what = visited ? (one ? " was" : " were") + " visited, " : are + " back, ";
+      String what = visited ? (one ? " was" : " were") + " visited, " : " came back ";
       return names + what + span + " later than expected" + others;
     } else if (alert.kind() != Kind.CRITICAL) {
       return names + are + " back after " + span + others;

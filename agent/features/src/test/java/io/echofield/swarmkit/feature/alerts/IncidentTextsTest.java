@@ -230,7 +230,7 @@ class IncidentTextsTest {
     assertThat(text(Stage.LASTS, Kind.SHUTDOWN, "", van, List.of(), 0, 1))
         .isEqualTo("van-2 is still down, since 02:10");
     assertThat(text(Stage.BACK, Kind.LATE, "", masts(1), List.of(), NOW.toEpochMilli(), 1))
-        .isEqualTo("mast-1 is back, 5 h later than expected");
+        .isEqualTo("mast-1 came back 5 h later than expected");
   }
 
   @Test
