@@ -160,7 +160,9 @@ public final class SinkExchange implements AutoCloseable {
   /** The carrier deletes a parcel that is not needed, so what it has shown is saved first. */
   private Cargo.Need needDurably(SourceKey key, Parcel parcel) {
     Cargo.Need need = sink.need(key, parcel);
-    registry.saveIfUrgent();
+    if (need == Cargo.Need.NEVER) {
+      registry.saveIfUrgent();
+    }
     return need;
   }
 

@@ -75,7 +75,7 @@ public final class SourceRegistry {
     changeListener = listener;
   }
 
-  void setSaver(Runnable blockingSaver) {
+  public void setSaver(Runnable blockingSaver) {
     saver = blockingSaver;
   }
 

@@ -62,6 +62,19 @@ class CarriedLossesTest {
     assertThat(sim.base.receivedSources()).isEqualTo(newer);
   }
 
+  @Test
+  void whatAParcelThatIsNotNeededShowsIsSavedBeforeTheVanDeletesIt() throws IOException {
+    station.write("twice", sim.randomBytes(100));
+    sim.drive(van, station);
+    sim.drive(sim.vans.get(1), station, sim.base);
+    sim.base.stop(false);
+    sim.base.savedAtRefusals.clear();
+
+    sim.drive(van, sim.base);
+
+    assertThat(sim.base.savedAtRefusals).containsOnly(true);
+  }
+
   private void reinstallStationWithOneOfTwoFiles() throws IOException {
     sim.keepsRegistry = true;
     station = sim.stations.get(2);
