@@ -402,7 +402,7 @@ public final class SwarmFormatter {
       return Optional.of(Plural.of(waiting, row.waitingFiles().isPresent() ? "file" : "message"));
     }
     return row.isInDoubt()
-        ? Optional.of("possibly some, because its state is unconfirmed")
+        ? Optional.of("possibly some that the base does not know of")
         : Optional.empty();
   }
 
