@@ -214,6 +214,11 @@ public abstract class Download {
     return id.isEmpty() ? UNKNOWN_SIZE_BYTES : Manifest.hashesBytes(size) + size - nextOffset();
   }
 
+  /** Returns the size of the whole file, or an estimate while it is unknown. */
+  final long sizeBytes() {
+    return id.isEmpty() ? UNKNOWN_SIZE_BYTES : size;
+  }
+
   final long progressMillis() {
     return progressMillis;
   }

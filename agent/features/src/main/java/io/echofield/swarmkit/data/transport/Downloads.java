@@ -160,9 +160,7 @@ public final class Downloads {
       if (source.window().nextLength(link) == 0) {
         break;
       } else if (!download.isRefused(nextHop, nowMillis)) {
-        if (download.isNew()
-            && !download.holdsFile()
-            && rivalsOf(download).size() < placesFor(download)) {
+        if (download.isNew() && !download.holdsFile() && placesFor(download).hasRoom()) {
           download.askAhead(nowMillis);
         }
         if (download.needsFile() && !download.holdsFile() && !makeRoom(download, nowMillis)) {
@@ -175,28 +173,41 @@ public final class Downloads {
     }
   }
 
-  private static int placesFor(Download download) {
-    return download.missingBytes() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
+  /** The open files that a download competes with, and how many of them there may be. */
+  private record Places(List<Download> rivals, int max) {
+    boolean hasRoom() {
+      return rivals.size() < max;
+    }
   }
 
-  /** Pieces have their own places, so that a backlog keeps no operator waiting. */
-  private List<Download> rivalsOf(Download download) {
-    return open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
+  /**
+   * Pieces have their own places, so that a backlog keeps no operator waiting. Short files do not
+   * count against the half for long ones, or those of many sources would keep a long one out.
+   */
+  private Places placesFor(Download download) {
+    List<Download> rivals =
+        open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
+    List<Download> longOnes =
+        rivals.stream().filter(one -> one.sizeBytes() > SHORT_BYTES_MAX).toList();
+    return download.missingBytes() > SHORT_BYTES_MAX && longOnes.size() >= OPEN_MAX / 2
+        ? new Places(longOnes, OPEN_MAX / 2)
+        : new Places(rivals, OPEN_MAX);
   }
 
   private boolean makeRoom(Download download, long nowMillis) {
-    int max = placesFor(download);
-    List<Download> rivals = rivalsOf(download);
-    if (rivals.size() >= max) {
+    Places places = placesFor(download);
+    if (!places.hasRoom()) {
       Download idle =
-          rivals.stream().min(Comparator.comparingLong(Download::progressMillis)).orElseThrow();
+          places.rivals().stream()
+              .min(Comparator.comparingLong(Download::progressMillis))
+              .orElseThrow();
       if (nowMillis - idle.progressMillis() >= IDLE_MILLIS) {
         idle.close();
         open.remove(idle);
-        return rivals.size() == max;
+        return placesFor(download).hasRoom();
       }
     }
-    return rivals.size() < max;
+    return places.hasRoom();
   }
 
   /** Records that a download may have progressed, ended, or opened its file. */

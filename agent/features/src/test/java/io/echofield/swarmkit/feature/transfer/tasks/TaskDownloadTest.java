@@ -333,6 +333,22 @@ class TaskDownloadTest {
 
   @Test
   @Needs.Time
+  void aLongFileDoesNotWaitForTheShortOnesOfManyOtherSources() throws IOException {
+    int sources = 20;
+    for (int i = 0; i < 5 * sources; i++) {
+      Author source = new Author(TestNode.random(10 + i % sources, Author.BYTES));
+      put(i + 1, source, "short" + i, TestNode.random(i, 30_000));
+    }
+    runUntil(() -> now >= 5_000);
+
+    runUntil(put(200, BASE, "long", TestNode.random(1, 1_100_000))::isOpen);
+
+    assertThat(running).as("still to come").hasSizeGreaterThan(3 * sources);
+    assertThat(openMax).isLessThanOrEqualTo(Downloads.OPEN_MAX);
+  }
+
+  @Test
+  @Needs.Time
   void aShortFileOvertakesLongOnesOfWhichFewAreOpen() throws IOException {
     for (int i = 1; i <= 12; i++) {
       put(i, BASE, "long" + i, TestNode.random(i, 2_000_000 - 70_000 * i));
