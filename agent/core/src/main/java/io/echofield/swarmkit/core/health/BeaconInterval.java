@@ -15,7 +15,7 @@ import java.util.List;
  */
 record BeaconInterval(long wallMillis, List<Long> intervals, boolean radio, long announcedMillis) {
   /** Minimum silence before a peer becomes suspect, which allows for busy machines. */
-  private static final long SILENCE_MILLIS_MIN = 60_000;
+  static final long SILENCE_MILLIS_MIN = 60_000;
 
   /** Maximum silence of a peer, as a multiple of its normal beacon interval. */
   private static final long SILENT_INTERVALS_MAX = 6;

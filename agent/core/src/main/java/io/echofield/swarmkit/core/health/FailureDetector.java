@@ -123,31 +123,16 @@ final class FailureDetector {
     }
     HealthReport report = peer.report().get();
     PeerState state = PeerState.of(report.state());
-    if (suspectEarly && state.isReachable() && isUnusuallySilent(known, quiet)) {
-      return newView(
-          PeerState.SUSPECT, "nothing received for " + Spans.approximate(quiet), lastSeen, known);
-    }
-    if (suspectEarly && state.isReachable() && isUnconfirmed(known, now)) {
-      return newView(PeerState.SUSPECT, UNHEARD, lastSeen, known);
-    }
-    return newView(state, reason(report), known.stateSince(), known);
+    Optional<String> suspicion =
+        suspectEarly && state.isReachable() ? suspicion(known, retained, now) : Optional.empty();
+    return suspicion
+        .map(reason -> newView(PeerState.SUSPECT, reason, lastSeen, known))
+        .orElseGet(() -> newView(state, reason(report), known.stateSince(), known));
   }
 
   /** Whether more than a stored or retained message shows that a peer is running. */
   boolean isHeardSinceStart(KnownPeer known) {
     return known.viaFeed() || intervalByLivePeer.containsKey(known.peer().author());
-  }
-
-  /**
-   * Whether no live beacon has followed a retained one in time. A peer that dies while its broker
-   * is down leaves no will.
-   */
-  private boolean isUnconfirmed(KnownPeer known, long now) {
-    RetainedBeacon retained = retainedByPeer.get(known.peer().author());
-    return retained != null
-        && known.via().isEmpty()
-        && !isHeardSinceStart(known)
-        && retained.isUnconfirmed(known.peer().lastSeenWallMillis(), now);
   }
 
   /** Returns the silence timeout of a reachable peer. */
@@ -160,15 +145,26 @@ final class FailureDetector {
   }
 
   /**
-   * Whether a directly connected peer has been silent for unusually long. No broker reports the
-   * loss of a node on a shared folder or behind a failed network.
+   * Returns why a directly connected peer is suspect; empty unless it has been silent for unusually
+   * long. No broker reports the loss of a node on a shared folder or behind a failed network, or of
+   * one that dies while the broker is down.
+   *
+   * @param retained the peer's retained beacon, or null
    */
-  private boolean isUnusuallySilent(KnownPeer known, long quietMillis) {
+  private Optional<String> suspicion(KnownPeer known, RetainedBeacon retained, long now) {
+    if (known.via().isPresent() || known.viaFeed()) {
+      return Optional.empty();
+    }
+    long lastSeen = known.peer().lastSeenWallMillis();
     BeaconInterval interval = intervalByLivePeer.get(known.peer().author());
-    return known.via().isEmpty()
-        && !known.viaFeed()
-        && interval != null
-        && interval.isSuspiciousSilence(quietMillis);
+    if (interval == null) {
+      return retained != null && retained.isLiveBeaconOverdue(lastSeen, now)
+          ? Optional.of(UNHEARD)
+          : Optional.empty();
+    }
+    return interval.isSuspiciousSilence(now - lastSeen)
+        ? Optional.of("nothing received for " + Spans.approximate(now - lastSeen))
+        : Optional.empty();
   }
 
   private PeerView disconnectedView(KnownPeer known, long since, long now) {

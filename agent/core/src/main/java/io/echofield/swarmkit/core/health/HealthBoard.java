@@ -436,11 +436,7 @@ public final class HealthBoard {
       Author author, boolean rarelyUpdated, long liveWithinMillis, long nowWallMillis) {
     if (peerByAuthor.containsKey(author)) {
       long freshMillis = rarelyUpdated ? maxAgeMillis : reportIntervalMillis();
-      Optional<BeaconInterval> next =
-          liveWithinMillis > 0
-              ? Optional.of(new BeaconInterval(nowWallMillis, false, liveWithinMillis))
-              : Optional.empty();
-      retainedByPeer.put(author, new RetainedBeacon(freshMillis, next));
+      retainedByPeer.put(author, new RetainedBeacon(freshMillis, nowWallMillis, liveWithinMillis));
     }
   }
 
