@@ -135,13 +135,14 @@ final class FleetSnapshot {
         || isOngoing(machine, kind, subject)
         || (kind == Kind.CRITICAL && Maintenance.hasPausedService(view))) {
       return Optional.empty();
-    } else if (isDecidedByCarrier(machine, kind) || (kind == Kind.LATE && view.isCarried())) {
+    }
+    boolean isAway = !view.state().isReachable();
+    if (isDecidedByCarrier(machine, kind) || (kind == Kind.LATE && view.isCarried())) {
       return Optional.of(view.reportedWallMillis()).filter(reported -> reported > sinceMillis);
-    } else if (!view.state().isReachable()) {
-      if (kind == Kind.LATE && alertIndex.hasLongestAbsence(machine)) {
-        // Even the shortest stop begins the longest absence again.
-        return Optional.of(view.lastSeenWallMillis()).filter(lastSeen -> lastSeen > sinceMillis);
-      }
+    } else if (isAway && kind == Kind.LATE && alertIndex.hasLongestAbsence(machine)) {
+      // Even the shortest stop begins the longest absence again.
+      return Optional.of(view.lastSeenWallMillis()).filter(lastSeen -> lastSeen > sinceMillis);
+    } else if (isAway) {
       return isStillShutDown(machine, kind)
           ? Optional.empty()
           : shutdownTimeAfter(view, sinceMillis);

@@ -48,6 +48,26 @@ class OverdueAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  void anAlertThatCouldNotBeSentBeforeAShortStopReportsTheAbsenceAsOver() {
+    record(
+        "presence", AlertTasks.availability(mast.author(), Availability.absentUpTo(20 * MINUTE)));
+    open = false;
+    mast.cut(near);
+    run(40);
+
+    mast.heal(near);
+    swarm.run(5_000);
+    mast.cutWithWill(near, 1_000);
+    swarm.run(2_000);
+    run(2);
+    open = true;
+    run(5);
+
+    assertThat(told).containsExactly("BEGUN LATE  [mast] []");
+    assertThat(alerts.getFirst().untilMillis()).isGreaterThan(sinceMillis);
+  }
+
+  @Test
   void anotherSenderJudgesVisitsOnlyInPlaceOfTheBase() {
     assertThat(judgesVisits(mast)).isFalse();
     mast.command(AlertTasks.senderDeclaration(true));
