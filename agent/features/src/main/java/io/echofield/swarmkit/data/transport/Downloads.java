@@ -187,11 +187,14 @@ public final class Downloads {
   private Places placesFor(Download download) {
     List<Download> rivals =
         open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
-    List<Download> longOnes =
-        rivals.stream().filter(one -> one.sizeBytes() > SHORT_BYTES_MAX).toList();
-    return download.missingBytes() > SHORT_BYTES_MAX && longOnes.size() >= OPEN_MAX / 2
-        ? new Places(longOnes, OPEN_MAX / 2)
-        : new Places(rivals, OPEN_MAX);
+    if (download.missingBytes() > SHORT_BYTES_MAX) {
+      List<Download> longOnes =
+          rivals.stream().filter(one -> one.sizeBytes() > SHORT_BYTES_MAX).toList();
+      if (longOnes.size() >= OPEN_MAX / 2) {
+        return new Places(longOnes, OPEN_MAX / 2);
+      }
+    }
+    return new Places(rivals, OPEN_MAX);
   }
 
   private boolean makeRoom(Download download, long nowMillis) {
@@ -204,6 +207,7 @@ public final class Downloads {
       if (nowMillis - idle.progressMillis() >= IDLE_MILLIS) {
         idle.close();
         open.remove(idle);
+        // A long file needs a place among the long ones and one among all.
         return placesFor(download).hasRoom();
       }
     }
