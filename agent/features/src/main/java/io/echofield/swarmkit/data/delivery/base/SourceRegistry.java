@@ -75,6 +75,7 @@ public final class SourceRegistry {
     changeListener = listener;
   }
 
+  /** Sets what writes the registry to disk before an answer that depends on it. It may block. */
   public void setSaver(Runnable blockingSaver) {
     saver = blockingSaver;
   }
