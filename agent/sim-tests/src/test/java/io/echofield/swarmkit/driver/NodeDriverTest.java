@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import static io.echofield.swarmkit.driver.RecordingLink.WIRE;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,25 +32,17 @@ import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
-import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkEvents;
-import io.echofield.swarmkit.link.LinkHello;
-import io.echofield.swarmkit.link.LinkStatus;
-import io.echofield.swarmkit.link.Outgoing;
-import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -59,9 +52,6 @@ import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,13 +60,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,7 +75,6 @@ import org.junit.jupiter.api.Test;
  */
 class NodeDriverTest {
   private static final SwarmHash HASH = new SwarmHash(new SwarmId(Bytes.copyOf(new byte[16])));
-  private static final LinkName WIRE = new LinkName("wire");
   private static final int ALWAYS = Integer.MAX_VALUE;
   private static final long AFTER_AN_HOUR_MILLIS = 3_700_000;
 
@@ -97,11 +83,11 @@ class NodeDriverTest {
   private final List<Optional<HealthReport>> told = new CopyOnWriteArrayList<>();
   private final AtomicLong clock = new AtomicLong();
   private final AtomicLong heapPercent = new AtomicLong();
-  private final FlakyStore store = new FlakyStore();
+  private final FlakyStore store = new FlakyStore(order);
   private final MemoryKeeper keeper = new MemoryKeeper();
-  private final HeldJobs jobs = new HeldJobs();
+  private final HeldJobs jobs = new HeldJobs(order);
   private final ToyKeys keys = ToyKeys.of("driver");
-  private final NodeDriver driver = driver(List.of(new RecordingLink()));
+  private final NodeDriver driver = driver(List.of(new RecordingLink(order, enrolments)));
 
   @BeforeEach
   void start() throws Exception {
@@ -348,7 +334,7 @@ class NodeDriverTest {
     add();
     driver.stop(Waits.ampleTimeout().toMillis(), true);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
-    NodeDriver live = driver(List.of(new RecordingLink()));
+    NodeDriver live = driver(List.of(new RecordingLink(order, enrolments)));
     assertThatThrownBy(live::start).isInstanceOf(StoreException.class);
     assertThat(store.closed).isTrue();
     NodeDriver look = driver(List.of());
@@ -499,7 +485,7 @@ class NodeDriverTest {
     assertThat(order).contains("link stopped");
     assertThat(driver.links()).isEmpty();
     assertThat(ask(SwarmNode::pendingEntries)).isZero();
-    driver.addLink(new RecordingLink());
+    driver.addLink(new RecordingLink(order, enrolments));
     eventually(this::linkIsUp);
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
   }
@@ -513,7 +499,7 @@ class NodeDriverTest {
     }
     add();
     assertThat(ask(SwarmNode::pendingEntries)).isZero();
-    driver.addLink(new RecordingLink());
+    driver.addLink(new RecordingLink(order, enrolments));
     eventually(this::linkIsUp);
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
   }
@@ -533,7 +519,7 @@ class NodeDriverTest {
     Bytes message = EnrolWire.encode(new EnrolMessage.KeyAnswer(1, List.of(Bytes.ofHex("01"))));
     LinkEvents inlet =
         new LinkEventAdapter(
-            new RecordingLink(),
+            new RecordingLink(order, enrolments),
             inbox,
             (link, m) -> taken.add(m),
             new TreeMap<>(),
@@ -683,184 +669,5 @@ class NodeDriverTest {
 
   private interface Condition {
     boolean holds() throws Exception;
-  }
-
-  /** Jobs that end when the test says so. */
-  private final class HeldJobs implements Jobs {
-    private final List<Job.RunAction> started = new CopyOnWriteArrayList<>();
-    private final List<Consumer<Function<Now, Event>>> ends = new CopyOnWriteArrayList<>();
-
-    @Override
-    public void start(Job job, Consumer<Function<Now, Event>> ended) {
-      if (job instanceof Job.RunAction remedy) {
-        order.add("job");
-        started.add(remedy);
-        ends.add(ended);
-      }
-    }
-
-    void endAll() {
-      for (int i = 0; i < ends.size(); i++) {
-        Job.RunAction job = started.get(i);
-        ends.get(i)
-            .accept(now ->
-                new Event.ActionFinished(
-                    now, job.task().key(), job.gen(), job.term(), true, "did it", false));
-      }
-    }
-
-    @Override
-    public void stop(long graceMillis) {
-      order.add("jobs stopped");
-    }
-  }
-
-  /** A store in heap that fails on demand. */
-  private final class FlakyStore implements NodeStore {
-    private final MemoryStore delegate = new MemoryStore();
-    private volatile Optional<StoreException.Reason> failure = Optional.empty();
-    private final AtomicInteger failuresLeft = new AtomicInteger();
-    private final AtomicInteger failed = new AtomicInteger();
-    private volatile boolean failAfterwards;
-    private final AtomicInteger openFailures = new AtomicInteger();
-    private volatile StoreException.Reason openFailure = StoreException.Reason.IO;
-    private volatile boolean readOnly;
-    private final AtomicInteger readFailures = new AtomicInteger();
-    private volatile Optional<Error> error = Optional.empty();
-    private volatile List<Write> reserved = List.of();
-    private final AtomicInteger opened = new AtomicInteger();
-    private volatile boolean closed;
-
-    void fail(StoreException.Reason reason, int times) {
-      failuresLeft.set(times);
-      failure = Optional.of(reason);
-    }
-
-    private static int less(int left) {
-      return Math.max(0, left - 1);
-    }
-
-    void heal() {
-      failure = Optional.empty();
-    }
-
-    @Override
-    public Restored open() throws StoreException {
-      if (openFailures.getAndUpdate(FlakyStore::less) > 0) {
-        throw new StoreException(openFailure, "planted at opening");
-      }
-      opened.incrementAndGet();
-      closed = false;
-      return delegate.open();
-    }
-
-    @Override
-    public Restored restored() {
-      return delegate.restored();
-    }
-
-    @Override
-    public LedgerReader reader() {
-      return (LedgerReader)
-          Proxy.newProxyInstance(
-              LedgerReader.class.getClassLoader(),
-              new Class<?>[] {LedgerReader.class},
-              (proxy, method, arguments) -> {
-                if (readFailures.getAndUpdate(FlakyStore::less) > 0) {
-                  throw new UncheckedIOException(new IOException("planted at reading"));
-                }
-                return method.invoke(delegate.reader(), arguments);
-              });
-    }
-
-    @Override
-    public void commit(List<Write> writes) throws StoreException {
-      if (writes.isEmpty()) {
-        return;
-      }
-      if (error.isPresent()) {
-        throw error.get();
-      }
-      failIfPlanted();
-      order.add("commit");
-      delegate.commit(writes);
-      if (failAfterwards) {
-        failAfterwards = false;
-        throw new StoreException(StoreException.Reason.IO, "planted after the fsync");
-      }
-    }
-
-    @Override
-    public void reserve(List<Write> writes) throws StoreException {
-      reserved = List.copyOf(writes);
-      failIfPlanted();
-    }
-
-    @Override
-    public void checkDisk(boolean byWriting) throws StoreException {
-      if (readOnly) {
-        throw new StoreException(StoreException.Reason.IO, "planted read-only");
-      }
-    }
-
-    private void failIfPlanted() throws StoreException {
-      if (failure.isPresent() && failuresLeft.getAndUpdate(FlakyStore::less) > 0) {
-        failed.incrementAndGet();
-        throw new StoreException(failure.get(), "planted " + failure.get());
-      }
-    }
-
-    @Override
-    public long sizeBytes() {
-      return delegate.sizeBytes();
-    }
-
-    @Override
-    public void close() {
-      closed = true;
-      delegate.close();
-    }
-  }
-
-  /** A link that is up immediately and refuses nothing. */
-  private final class RecordingLink implements Link {
-    @Override
-    public LinkName name() {
-      return WIRE;
-    }
-
-    @Override
-    public LinkLimits limits() {
-      return new LinkLimits(48_000, true, 1_000_000);
-    }
-
-    @Override
-    public void start(LinkHello hello, LinkEvents events) {
-      var _ = CompletableFuture.runAsync(events::up);
-    }
-
-    @Override
-    public boolean offer(Outgoing outgoing) {
-      order.add("send");
-      if (EnrolWire.isEnrolment(outgoing.payload())) {
-        enrolments.add(outgoing.payload());
-      }
-      return true;
-    }
-
-    @Override
-    public void stop(long graceMillis) {
-      order.add("link stopped");
-    }
-
-    @Override
-    public void abandon() {
-      order.add("link abandoned");
-    }
-
-    @Override
-    public LinkStatus status() {
-      return new LinkStatus(name(), "test", "", LinkStatus.State.UP, "", "", 0, 0, 0, 0, 0, 0);
-    }
   }
 }
