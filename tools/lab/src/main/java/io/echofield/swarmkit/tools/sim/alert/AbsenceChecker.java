@@ -10,6 +10,7 @@ import static io.echofield.swarmkit.tools.sim.alert.AlertTiming.meteredDelayMill
 
 import io.echofield.swarmkit.core.alert.DueAlert;
 import io.echofield.swarmkit.core.alert.PendingIncident;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -167,7 +168,7 @@ final class AbsenceChecker {
     long now = fleet.nowMillis();
     long missing = sender.contact(subject).unreachableSinceMillis;
     long from =
-        Math.max(missing, ableMillis)
+        Math.max(Math.max(missing, knownShutdownMillis(sender, subject)), ableMillis)
             + SILENT_AFTER_MILLIS
             + ALERT_DELAY_MILLIS_MAX
             + meteredDelayMillis(sender, subject);
@@ -179,6 +180,16 @@ final class AbsenceChecker {
         && !isAbsenceReported(sender, subject, missing)) {
       violations.report(sender, "did not report " + subject.node.id());
     }
+  }
+
+  /**
+   * Returns when a machine shut down, if the sender has its notice; otherwise -1. A sender that was
+   * cut off learns from the retained notice that the machine ran until then.
+   */
+  private static long knownShutdownMillis(Station sender, Station subject) {
+    return sender.node.core().board().peer(subject.node.author()).filter(Peer::isShutDown).isEmpty()
+        ? -1
+        : subject.shutdownNoticeMillis;
   }
 
   /** Whether the sender's ledger records an alert about this absence of the machine. */

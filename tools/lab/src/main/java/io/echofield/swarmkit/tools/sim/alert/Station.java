@@ -45,6 +45,9 @@ final class Station {
 
   long plannedStopMillis = -1;
 
+  /** When this node last sent a shutdown notice, planned or not. */
+  long shutdownNoticeMillis = -1;
+
   long startedMillis;
   long crashedMillis = Long.MIN_VALUE;
 
@@ -123,6 +126,7 @@ final class Station {
     } else {
       node.sendSignalShutdownNotice();
     }
+    shutdownNoticeMillis = fleet.nowMillis();
     // Like a stopping agent, wait until the links have sent the shutdown notice.
     fleet.swarm.run(1_000);
     node.leave();
