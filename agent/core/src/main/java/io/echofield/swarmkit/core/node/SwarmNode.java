@@ -297,6 +297,11 @@ public final class SwarmNode {
     return node.engine.reachability().formerHopTo(member, usable, node.now.monoMillis());
   }
 
+  /** See {@link Reachability#retainedHopTo}. */
+  public Optional<Hop> retainedHopTo(Author member, Predicate<LinkName> usable) {
+    return node.engine.reachability().retainedHopTo(member, usable, node.now.monoMillis());
+  }
+
   /** Whether messages to a member may take a minute. */
   public boolean isSlowToReach(Author member) {
     return core.writer.runner().claims().distances().isSlowToReach(member);

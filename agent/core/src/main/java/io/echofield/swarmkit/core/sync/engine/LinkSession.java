@@ -567,14 +567,24 @@ public final class LinkSession {
 
   /**
    * Whether a member is probably reachable although it has not spoken since this link returned. It
-   * may not have noticed the break, and then sends its next beacon only after an interval.
+   * may not have noticed the break, and then sends its next beacon only after a usual pause.
    */
   boolean isProbablyBack(Author member, long nowMono) {
     long interval = context.settings().beaconMillis();
     return !limits.radio()
         && !limits.metered()
-        && nowMono - upMono <= interval
+        && nowMono - upMono <= times.shortIntervalMillis()
         && peers.wasReachable(member, interval, nowMono);
+  }
+
+  /**
+   * Whether a member has left a retained beacon and may just be pausing. The members of a small
+   * group soon answer a newcomer, so they need no such guess.
+   */
+  boolean awaitsLiveBeacon(Author member, long nowMono) {
+    return limits.medium() == LinkLimits.Medium.LAN
+        && peers.countWithRetained() > SMALL_GROUP
+        && peers.awaitsLiveBeacon(member, nowMono);
   }
 
   /** Returns the next hop to a member on this link. */
