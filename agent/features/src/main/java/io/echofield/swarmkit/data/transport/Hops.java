@@ -1,19 +1,28 @@
 package io.echofield.swarmkit.data.transport;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.wire.HistoryWire;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds the route to a node, for messages that are not ledger entries. Confined to the driver
  * thread.
  */
 public final class Hops {
+  /**
+   * A running member renews its retained beacon after five minutes and a pause, which is as long
+   * again in the largest groups.
+   */
+  private static final long RETAINED_AGE_MILLIS_MAX = 600_000;
+
   private Hops() {}
 
   /**
@@ -40,16 +49,37 @@ public final class Hops {
     return Optional.empty();
   }
 
+  /** Returns the first hop for packets to the target. */
+  static Optional<Hop> packetHop(Author target, SwarmNode node, Predicate<LinkName> usable) {
+    return firstHop(target, node, member -> byTopic(node.hopTo(member, usable), member));
+  }
+
   /**
-   * Returns the first hop to a target that is suspect, as all are after this node's own link broke.
-   *
-   * @param former returns the hop that led to a member before that
+   * Like {@link #packetHop}, but does not wait for the target's first beacon after this node's link
+   * has come up, which takes minutes in a large group.
    */
-  static Optional<Hop> formerHop(
-      Author target, SwarmNode node, Function<Author, Optional<Hop>> former) {
-    return node.board()
-        .view(target, node.now().wallMillis())
-        .filter(view -> view.state() == PeerState.SUSPECT)
-        .flatMap(view -> former.apply(view.via().orElse(target)));
+  static Optional<Hop> likelyHop(Author target, SwarmNode node, Predicate<LinkName> usable) {
+    return packetHop(target, node, usable)
+        .or(() ->
+            node.board()
+                .view(target, node.now().wallMillis())
+                .flatMap(view -> guessHop(view, view.via().orElse(target), node, usable)));
+  }
+
+  private static Optional<Hop> guessHop(
+      PeerView target, Author next, SwarmNode node, Predicate<LinkName> usable) {
+    long quietMillis = node.now().wallMillis() - target.lastSeenWallMillis();
+    boolean isSilent = target.state() == PeerState.SILENT;
+    if (target.state().isReachable() || (isSilent && quietMillis <= RETAINED_AGE_MILLIS_MAX)) {
+      return byTopic(node.retainedHopTo(next, usable), next);
+    }
+    // A break of this node's own link makes all its peers suspect, and then offline.
+    boolean mayRun = !isSilent && target.peer().filter(Peer::isShutDown).isEmpty();
+    return mayRun ? byTopic(node.formerHopTo(next, usable), next) : Optional.empty();
+  }
+
+  /** A packet reaches a metered member by its own topic, not by a feed. */
+  private static Optional<Hop> byTopic(Optional<Hop> hop, Author member) {
+    return hop.map(one -> new Hop(one.link(), one.channel(), member, 0, one.cost()));
   }
 }

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -156,25 +155,12 @@ public final class TransferRouter {
   }
 
   public static Optional<Hop> hop(Author to, SwarmNode core, NodeDriver driver) {
-    Predicate<LinkName> usable = name -> link(name, driver).isPresent();
-    return Hops.firstHop(
-        to, core, member -> core.hopTo(member, usable).map(hop -> byTopic(hop, member)));
+    return Hops.packetHop(to, core, name -> link(name, driver).isPresent());
   }
 
-  /** Like {@link #hop}, but also tries the way that worked before a link's short break. */
+  /** Like {@link #hop}, but also tries a member that has not spoken since a link came up. */
   public static Optional<Hop> likelyHop(Author to, SwarmNode core, NodeDriver driver) {
-    Predicate<LinkName> usable = name -> link(name, driver).isPresent();
-    return hop(to, core, driver)
-        .or(() ->
-            Hops.formerHop(
-                to,
-                core,
-                member -> core.formerHopTo(member, usable).map(hop -> byTopic(hop, member))));
-  }
-
-  /** A packet reaches a metered member by its own topic, not by a feed. */
-  private static Hop byTopic(Hop hop, Author member) {
-    return new Hop(hop.link(), hop.channel(), member, 0, hop.cost());
+    return Hops.likelyHop(to, core, name -> link(name, driver).isPresent());
   }
 
   /** Returns the route to a member; empty if no broker or HTTP link leads there. */
