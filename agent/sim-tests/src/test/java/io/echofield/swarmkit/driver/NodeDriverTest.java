@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.driver;
 
-import static io.echofield.swarmkit.driver.RecordingLink.WIRE;
+import static io.echofield.swarmkit.driver.OrderedLink.WIRE;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -87,7 +87,7 @@ class NodeDriverTest {
   private final MemoryKeeper keeper = new MemoryKeeper();
   private final HeldJobs jobs = new HeldJobs(order);
   private final ToyKeys keys = ToyKeys.of("driver");
-  private final NodeDriver driver = driver(List.of(new RecordingLink(order, enrolments)));
+  private final NodeDriver driver = driver(List.of(new OrderedLink(order, enrolments)));
 
   @BeforeEach
   void start() throws Exception {
@@ -334,7 +334,7 @@ class NodeDriverTest {
     add();
     driver.stop(Waits.ampleTimeout().toMillis(), true);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
-    NodeDriver live = driver(List.of(new RecordingLink(order, enrolments)));
+    NodeDriver live = driver(List.of(new OrderedLink(order, enrolments)));
     assertThatThrownBy(live::start).isInstanceOf(StoreException.class);
     assertThat(store.closed).isTrue();
     NodeDriver look = driver(List.of());
@@ -485,7 +485,7 @@ class NodeDriverTest {
     assertThat(order).contains("link stopped");
     assertThat(driver.links()).isEmpty();
     assertThat(ask(SwarmNode::pendingEntries)).isZero();
-    driver.addLink(new RecordingLink(order, enrolments));
+    driver.addLink(new OrderedLink(order, enrolments));
     eventually(this::linkIsUp);
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
   }
@@ -499,7 +499,7 @@ class NodeDriverTest {
     }
     add();
     assertThat(ask(SwarmNode::pendingEntries)).isZero();
-    driver.addLink(new RecordingLink(order, enrolments));
+    driver.addLink(new OrderedLink(order, enrolments));
     eventually(this::linkIsUp);
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
   }
@@ -519,7 +519,7 @@ class NodeDriverTest {
     Bytes message = EnrolWire.encode(new EnrolMessage.KeyAnswer(1, List.of(Bytes.ofHex("01"))));
     LinkEvents inlet =
         new LinkEventAdapter(
-            new RecordingLink(order, enrolments),
+            new OrderedLink(order, enrolments),
             inbox,
             (link, m) -> taken.add(m),
             new TreeMap<>(),

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A link that is up immediately and refuses nothing. */
-final class RecordingLink implements Link {
+final class OrderedLink implements Link {
   static final LinkName WIRE = new LinkName("wire");
 
   private final List<String> order;
   private final List<Bytes> enrolments;
 
   /** Adds what happens to {@code order}, and the sent enrolment messages to {@code enrolments}. */
-  RecordingLink(List<String> order, List<Bytes> enrolments) {
+  OrderedLink(List<String> order, List<Bytes> enrolments) {
     this.order = order;
     this.enrolments = enrolments;
   }
