@@ -33,28 +33,28 @@ final class FailureDetector {
   private final long beaconMillis;
   private final Map<Author, KnownPeer> peers;
   private final Map<Author, BeaconInterval> intervalByLivePeer;
-  private final Map<Author, RetainedBeacon> retainedByPeer;
+  private final RetainedBeacons retainedBeacons;
   private final Function<Peer, String> labels;
 
   /**
    * Creates an instance.
    *
-   * @param peers the known peers; all three maps are shared with the health board
+   * @param peers the known peers; all three collections are shared with the health board
    * @param intervalByLivePeer the peers that were reachable since this process started
-   * @param retainedByPeer the retained beacons that announce their successors
+   * @param retainedBeacons the retained beacons that announce their successors
    */
   FailureDetector(
       long maxAgeMillis,
       long beaconMillis,
       Map<Author, KnownPeer> peers,
       Map<Author, BeaconInterval> intervalByLivePeer,
-      Map<Author, RetainedBeacon> retainedByPeer,
+      RetainedBeacons retainedBeacons,
       Function<Peer, String> labels) {
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
     this.peers = peers;
     this.intervalByLivePeer = intervalByLivePeer;
-    this.retainedByPeer = retainedByPeer;
+    this.retainedBeacons = retainedBeacons;
     this.labels = labels;
   }
 
@@ -89,7 +89,8 @@ final class FailureDetector {
     if (peer.sentShutdownNotice()) {
       return newView(PeerState.OFFLINE, "its agent has stopped", lastSeen, known);
     }
-    if (known.suspectSince().isPresent()) {
+    boolean pauses = retainedBeacons.ifPausing(peer, now).isPresent();
+    if (known.suspectSince().isPresent() && !(known.isCutOff() && pauses)) {
       return disconnectedView(known, known.suspectSince().getAsLong(), now);
     }
     long quiet = now - lastSeen;
@@ -105,9 +106,12 @@ final class FailureDetector {
       String reason = via.label() + " is " + via.state().word();
       return newView(via.state(), reason, via.sinceWallMillis(), known);
     }
-    RetainedBeacon retained = retainedByPeer.get(peer.author());
-    long fresh = retained == null ? FRESH_BEACONS * beaconMillis : retained.freshMillis();
-    if (quiet > fresh && !isHeardSinceStart(known)) {
+    long fresh =
+        retainedBeacons
+            .of(peer.author())
+            .map(retainedBeacons::freshMillis)
+            .orElse(FRESH_BEACONS * beaconMillis);
+    if (quiet > fresh && !pauses && !isHeardSinceStart(known)) {
       return silentView(UNHEARD, lastSeen, known);
     }
     long longest = Math.max(maxAgeMillis, silenceTimeoutMillis(known));
@@ -124,10 +128,24 @@ final class FailureDetector {
     HealthReport report = peer.report().get();
     PeerState state = PeerState.of(report.state());
     Optional<String> suspicion =
-        suspectEarly && state.isReachable() ? suspicion(known, retained, now) : Optional.empty();
+        suspectEarly && state.isReachable() && !pauses ? suspicion(known, now) : Optional.empty();
     return suspicion
         .map(reason -> newView(PeerState.SUSPECT, reason, lastSeen, known))
         .orElseGet(() -> newView(state, reason(report), known.stateSince(), known));
+  }
+
+  /** Whether the next beacon of a peer, or of the feed that reports it, should have come. */
+  boolean isOverdue(KnownPeer known, long now) {
+    Peer peer = known.peer();
+    BeaconInterval interval = intervalByLivePeer.get(peer.author());
+    if (interval != null) {
+      return interval.isOverdue(now - peer.lastSeenWallMillis());
+    }
+    return !known.viaFeed()
+        && retainedBeacons
+            .of(peer.author())
+            .filter(beacon -> beacon.isLiveBeaconOverdue(peer.lastSeenWallMillis(), now))
+            .isPresent();
   }
 
   /** Whether more than a stored or retained message shows that a peer is running. */
@@ -148,19 +166,18 @@ final class FailureDetector {
    * Returns why a directly connected peer is suspect; empty unless it has been silent for unusually
    * long. No broker reports the loss of a node on a shared folder or behind a failed network, or of
    * one that dies while the broker is down.
-   *
-   * @param retained the peer's retained beacon, or null
    */
-  private Optional<String> suspicion(KnownPeer known, RetainedBeacon retained, long now) {
+  private Optional<String> suspicion(KnownPeer known, long now) {
     if (known.via().isPresent() || known.viaFeed()) {
       return Optional.empty();
     }
     long lastSeen = known.peer().lastSeenWallMillis();
     BeaconInterval interval = intervalByLivePeer.get(known.peer().author());
     if (interval == null) {
-      return retained != null && retained.isLiveBeaconOverdue(lastSeen, now)
-          ? Optional.of(UNHEARD)
-          : Optional.empty();
+      return retainedBeacons
+          .of(known.peer().author())
+          .filter(beacon -> !beacon.isRare() && beacon.isLiveBeaconOverdue(lastSeen, now))
+          .map(_ -> UNHEARD);
     }
     return interval.isSuspiciousSilence(now - lastSeen)
         ? Optional.of("nothing received for " + Spans.approximate(now - lastSeen))

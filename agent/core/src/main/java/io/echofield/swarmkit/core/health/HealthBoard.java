@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.ClockStep;
@@ -36,6 +37,7 @@ public final class HealthBoard {
   // Set at construction.
   private final long maxAgeMillis;
   private final long beaconMillis;
+  private final RetainedBeacons retainedBeacons;
   private final FailureDetector failureDetector;
 
   // Persistent state, rebuilt by restore().
@@ -53,8 +55,6 @@ public final class HealthBoard {
   // Beacon intervals of the peers that have been reachable since the process started.
   private final SortedMap<Author, BeaconInterval> intervalByLivePeer = new TreeMap<>();
 
-  // Not persisted.
-  private final SortedMap<Author, RetainedBeacon> retainedByPeer = new TreeMap<>();
   // For each peer restored from a disk image, the time of its last report before that. Not
   // persisted.
   private final SortedMap<Author, Long> supersededUntilByPeer = new TreeMap<>();
@@ -77,13 +77,14 @@ public final class HealthBoard {
     }
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
+    this.retainedBeacons = new RetainedBeacons(maxAgeMillis, reportIntervalMillis());
     this.failureDetector =
         new FailureDetector(
             maxAgeMillis,
             beaconMillis,
             peerByAuthor,
             intervalByLivePeer,
-            retainedByPeer,
+            retainedBeacons,
             this::label);
   }
 
@@ -108,7 +109,7 @@ public final class HealthBoard {
     earlier.peerByAuthor.values().forEach(this::put);
     restoredPeers.addAll(earlier.restoredPeers);
     intervalByLivePeer.putAll(earlier.intervalByLivePeer);
-    retainedByPeer.putAll(earlier.retainedByPeer);
+    retainedBeacons.resume(earlier.retainedBeacons);
     supersededUntilByPeer.putAll(earlier.supersededUntilByPeer);
   }
 
@@ -135,7 +136,7 @@ public final class HealthBoard {
   public List<Peer> onClockStep(ClockStep step) {
     expectedNodes.onClockStep(step);
     intervalByLivePeer.replaceAll((author, interval) -> interval.adjustedFor(step));
-    retainedByPeer.replaceAll((author, beacon) -> beacon.adjustedFor(step));
+    retainedBeacons.onClockStep(step);
     List<Peer> changed = new ArrayList<>();
     for (KnownPeer before : List.copyOf(peerByAuthor.values())) {
       KnownPeer moved = before.adjustedFor(step);
@@ -425,19 +426,25 @@ public final class HealthBoard {
     }
   }
 
+  /** Records that the transport retained a complete message of a peer. */
+  public void onRetainedMessage(Author author, RetainedBeacon beacon) {
+    peer(author).ifPresent(peer -> retainedBeacons.put(peer, beacon));
+  }
+
+  /** Records that no peer can be pausing on a link any longer, because it is down. */
+  public void endPauses(LinkName link) {
+    retainedBeacons.onLinkDown(link);
+  }
+
   /**
-   * Records that the transport retained a complete message of a peer.
-   *
-   * @param rarelyUpdated whether the peer updates it so rarely that it stays fresh for the maximum
-   *     report age
-   * @param liveWithinMillis the time within which a live message must follow; 0 if none must
+   * Returns the link on which a peer is pausing, unless its beacon says that it is on a metered
+   * link.
    */
-  public void onRetainedMessage(
-      Author author, boolean rarelyUpdated, long liveWithinMillis, long nowWallMillis) {
-    if (peerByAuthor.containsKey(author)) {
-      long freshMillis = rarelyUpdated ? maxAgeMillis : reportIntervalMillis();
-      retainedByPeer.put(author, new RetainedBeacon(freshMillis, nowWallMillis, liveWithinMillis));
-    }
+  public Optional<LinkName> linkOfPause(Author author, long nowWallMillis) {
+    return peer(author)
+        .flatMap(peer -> retainedBeacons.ifPausing(peer, nowWallMillis))
+        .filter(beacon -> !beacon.isRare())
+        .map(RetainedBeacon::link);
   }
 
   /** Records that a peer is now tracked through a feed instead of its own beacons. */
@@ -496,9 +503,15 @@ public final class HealthBoard {
     for (Author author : presentPeers(nowWallMillis)) {
       KnownPeer peer = peerByAuthor.get(author);
       if (peer.via().isEmpty() && !reachableElsewhere.test(author)) {
-        put(peer.asSuspect(nowWallMillis));
+        put(peer.asCutOff(nowWallMillis));
       }
     }
+  }
+
+  /** Whether a peer is suspect only because a link of this node broke. */
+  public boolean isCutOff(Author author) {
+    KnownPeer known = peerByAuthor.get(author);
+    return known != null && known.isCutOff();
   }
 
   /**
@@ -511,7 +524,10 @@ public final class HealthBoard {
     boolean changed = false;
     for (Author author : List.copyOf(authorsNamed(name))) {
       KnownPeer peer = peerByAuthor.get(author);
-      if (peer.peer().session() == session && peer.suspectSince().isEmpty()) {
+      if (peer.peer().session() == session && peer.isCutOff()) {
+        put(peer.asSuspect(peer.suspectSince().getAsLong()));
+        changed = true;
+      } else if (peer.peer().session() == session && peer.suspectSince().isEmpty()) {
         // Just after this node's start, the notice may be an old retained message.
         long since = peer.peer().lastSeenWallMillis() + beaconMillis;
         boolean isNew = intervalByLivePeer.containsKey(author);
@@ -580,7 +596,7 @@ public final class HealthBoard {
   private Optional<Peer> drop(Author author) {
     Optional<Peer> gone = Optional.ofNullable(peerByAuthor.remove(author)).map(KnownPeer::peer);
     intervalByLivePeer.remove(author);
-    retainedByPeer.remove(author);
+    retainedBeacons.remove(author);
     restoredPeers.remove(author);
     supersededUntilByPeer.remove(author);
     carriedReports.forget(author);
@@ -604,11 +620,9 @@ public final class HealthBoard {
    */
   public boolean isOverdue(Author author, long nowWallMillis) {
     return viewIfReachable(author, nowWallMillis)
-        .filter(view ->
-            (view.via().isEmpty() || view.viaFeed()) && intervalByLivePeer.containsKey(author))
+        .filter(view -> view.via().isEmpty() || view.viaFeed())
         .flatMap(PeerView::peer)
-        .filter(peer ->
-            intervalByLivePeer.get(author).isOverdue(nowWallMillis - peer.lastSeenWallMillis()))
+        .filter(peer -> failureDetector.isOverdue(peerByAuthor.get(author), nowWallMillis))
         .isPresent();
   }
 

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
  *
  * @param stateSince when the peer began to report its current state
  * @param suspectSince when the connection of its present session broke; empty if it did not
+ * @param isCutOff whether the connection that broke was this node's own
  * @param via the member that relayed the latest report; empty if it came directly from the peer
  * @param viaFeed whether the peer is tracked through a feed, in which silence means that nothing
  *     has changed
@@ -19,6 +20,7 @@ record KnownPeer(
     Peer peer,
     long stateSince,
     OptionalLong suspectSince,
+    boolean isCutOff,
     Optional<Author> via,
     boolean viaFeed,
     long reportedMillis) {
@@ -27,13 +29,14 @@ record KnownPeer(
         peer,
         peer.lastSeenWallMillis(),
         OptionalLong.empty(),
+        false,
         Optional.empty(),
         false,
         peer.lastSeenWallMillis());
   }
 
   KnownPeer withRoute(Optional<Author> member, boolean inFeed) {
-    return new KnownPeer(peer, stateSince, suspectSince, member, inFeed, reportedMillis);
+    return new KnownPeer(peer, stateSince, suspectSince, isCutOff, member, inFeed, reportedMillis);
   }
 
   /**
@@ -73,19 +76,25 @@ record KnownPeer(
                 .equals(peer.report().map(HealthReport::state));
     long since = sameState ? stateSince : update.lastSeenWallMillis();
     long reported = update.report().isPresent() ? update.lastSeenWallMillis() : reportedMillis;
-    return new KnownPeer(merged, since, OptionalLong.empty(), via, viaFeed, reported);
+    return new KnownPeer(merged, since, OptionalLong.empty(), false, via, viaFeed, reported);
   }
 
   /** Returns a copy with a new last-seen time. */
   KnownPeer withLastSeen(long wallMillis) {
     return new KnownPeer(
-        peer.withLastSeen(wallMillis), stateSince, suspectSince, via, viaFeed, reportedMillis);
+        peer.withLastSeen(wallMillis),
+        stateSince,
+        suspectSince,
+        isCutOff,
+        via,
+        viaFeed,
+        reportedMillis);
   }
 
   /** Returns a copy with the ledger figures of another node that has the same entries. */
   KnownPeer withLedgerOf(HealthReport other) {
     Peer same = peer.withReport(peer.report().map(report -> report.withLedgerOf(other)));
-    return new KnownPeer(same, stateSince, suspectSince, via, viaFeed, reportedMillis);
+    return new KnownPeer(same, stateSince, suspectSince, isCutOff, via, viaFeed, reportedMillis);
   }
 
   KnownPeer adjustedFor(ClockStep step) {
@@ -95,15 +104,27 @@ record KnownPeer(
             : suspectSince;
     Peer same = peer.withLastSeen(step.adjust(peer.lastSeenWallMillis()));
     return new KnownPeer(
-        same, step.adjust(stateSince), suspect, via, viaFeed, step.adjust(reportedMillis));
+        same,
+        step.adjust(stateSince),
+        suspect,
+        isCutOff,
+        via,
+        viaFeed,
+        step.adjust(reportedMillis));
   }
 
   KnownPeer withoutSuspicion() {
-    return new KnownPeer(peer, stateSince, OptionalLong.empty(), via, viaFeed, reportedMillis);
+    return new KnownPeer(
+        peer, stateSince, OptionalLong.empty(), false, via, viaFeed, reportedMillis);
   }
 
   KnownPeer asSuspect(long sinceWallMillis) {
     return new KnownPeer(
-        peer, stateSince, OptionalLong.of(sinceWallMillis), via, viaFeed, reportedMillis);
+        peer, stateSince, OptionalLong.of(sinceWallMillis), false, via, viaFeed, reportedMillis);
+  }
+
+  KnownPeer asCutOff(long sinceWallMillis) {
+    return new KnownPeer(
+        peer, stateSince, OptionalLong.of(sinceWallMillis), true, via, viaFeed, reportedMillis);
   }
 }

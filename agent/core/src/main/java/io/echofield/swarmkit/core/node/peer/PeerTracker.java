@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.EnrolledMember;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.RetainedBeacon;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -111,6 +112,7 @@ public final class PeerTracker {
 
   public void onLinkDown(LinkName link) {
     notices.onLinkDown(link);
+    node.board.endPauses(link);
   }
 
   /**
@@ -165,8 +167,10 @@ public final class PeerTracker {
     }
     if (promisedMillis > 0) {
       boolean seldom = unsubscribedMillis > 0 || beacon.linkUsage().feedRole().readsFeed();
-      boolean answers = !seldom && node.engine.reachability().isLan(received.link());
-      node.board.onRetainedMessage(sender, seldom, answers ? announced : 0, node.now.wallMillis());
+      long liveWithinMillis = node.engine.reachability().isLan(received.link()) ? announced : 0;
+      node.board.onRetainedMessage(
+          sender,
+          new RetainedBeacon(received.link(), seldom, node.now.wallMillis(), liveWithinMillis));
     }
     if (notices.take(received.link(), update.name(), update.session())) {
       var _ = node.board.onDisconnectNotice(update.name(), update.session(), node.now.wallMillis());
