@@ -292,14 +292,17 @@ public final class SwarmNode {
     return node.engine.reachability().hopTo(member, usable, node.now.monoMillis());
   }
 
-  /** See {@link Reachability#formerHopTo}. */
-  public Optional<Hop> formerHopTo(Author member, Predicate<LinkName> usable) {
-    return node.engine.reachability().formerHopTo(member, usable, node.now.monoMillis());
-  }
-
-  /** See {@link Reachability#retainedHopTo}. */
-  public Optional<Hop> retainedHopTo(Author member, Predicate<LinkName> usable) {
-    return node.engine.reachability().retainedHopTo(member, usable, node.now.monoMillis());
+  /**
+   * Returns a hop to a member that has not spoken since a link came up: over the link on which it
+   * is pausing, or which reached it before a break.
+   */
+  public Optional<Hop> likelyHopTo(Author member, Predicate<LinkName> usable) {
+    Reachability reachability = node.engine.reachability();
+    return node.board
+        .linkOfPause(member, node.now.wallMillis())
+        .filter(usable)
+        .flatMap(link -> reachability.hopTo(link, member, node.now.monoMillis()))
+        .or(() -> reachability.formerHopTo(member, usable, node.now.monoMillis()));
   }
 
   /** Whether messages to a member may take a minute. */

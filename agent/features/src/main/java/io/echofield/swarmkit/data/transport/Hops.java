@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.data.transport;
 
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -17,12 +16,6 @@ import java.util.function.Predicate;
  * thread.
  */
 public final class Hops {
-  /**
-   * A running member renews its retained beacon after five minutes and a pause, which is as long
-   * again in the largest groups.
-   */
-  private static final long RETAINED_AGE_MILLIS_MAX = 600_000;
-
   private Hops() {}
 
   /**
@@ -68,14 +61,8 @@ public final class Hops {
 
   private static Optional<Hop> guessHop(
       PeerView target, Author next, SwarmNode node, Predicate<LinkName> usable) {
-    long quietMillis = node.now().wallMillis() - target.lastSeenWallMillis();
-    boolean isSilent = target.state() == PeerState.SILENT;
-    if (target.state().isReachable() || (isSilent && quietMillis <= RETAINED_AGE_MILLIS_MAX)) {
-      return byTopic(node.retainedHopTo(next, usable), next);
-    }
-    // A break of this node's own link makes all its peers suspect, and then offline.
-    boolean mayRun = !isSilent && target.peer().filter(Peer::isShutDown).isEmpty();
-    return mayRun ? byTopic(node.formerHopTo(next, usable), next) : Optional.empty();
+    boolean mayRun = target.state().isReachable() || node.board().isCutOff(next);
+    return mayRun ? byTopic(node.likelyHopTo(next, usable), next) : Optional.empty();
   }
 
   /** A packet reaches a metered member by its own topic, not by a feed. */

@@ -84,7 +84,18 @@ class HopsTest {
   }
 
   @Test
-  void aMemberThatDiesDuringABreakLosesItsRouteWhenItsBeaconIsOverdue() {
+  void aMemberThatDiesDuringAShortBreakHasNoRoute() {
+    base.cut(broker);
+    stations.getFirst().crash();
+    swarm.run(12_000);
+    base.heal(broker);
+
+    assertOnlyTheseLackARoute(stations.getFirst());
+  }
+
+  @Test
+  void oneThatLeavesNoWillLosesItsRouteWhenItsBeaconIsOverdue() {
+    broker.publishesWills = false;
     base.cut(broker);
     stations.getFirst().crash();
     swarm.run(12_000);

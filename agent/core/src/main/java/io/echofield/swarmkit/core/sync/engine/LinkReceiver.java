@@ -50,8 +50,6 @@ public final class LinkReceiver {
       markReachable(sender, beacon.stamp(), nowMono);
       link.peers.setLinkUsage(sender, beacon.linkUsage());
       link.onPeerBeacon(beacon.stamp());
-    } else {
-      link.peers.onRetainedBeacon(sender, beacon.linkUsage(), nowMono);
     }
     // A late or repeated beacon does not show what its sender holds now.
     boolean isNewest = live && link.peers.acceptBeacon(sender, beacon.stamp());

@@ -577,16 +577,6 @@ public final class LinkSession {
         && peers.wasReachable(member, interval, nowMono);
   }
 
-  /**
-   * Whether a member has left a retained beacon and may just be pausing. The members of a small
-   * group soon answer a newcomer, so they need no such guess.
-   */
-  boolean awaitsLiveBeacon(Author member, long nowMono) {
-    return limits.medium() == LinkLimits.Medium.LAN
-        && peers.countWithRetained() > SMALL_GROUP
-        && peers.awaitsLiveBeacon(member, nowMono);
-  }
-
   /** Returns the next hop to a member on this link. */
   Hop hopTo(Author member, long nowMono) {
     boolean readsFeed = peers.needsFeed(member);

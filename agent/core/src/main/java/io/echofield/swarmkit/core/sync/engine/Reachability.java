@@ -65,20 +65,9 @@ public final class Reachability {
 
   /** Returns a hop over a link that has just returned, and reached the member before its break. */
   public Optional<Hop> formerHopTo(Author member, Predicate<LinkName> usable, long nowMono) {
-    return firstHop(
-        member, link -> link.isProbablyBack(member, nowMono) && usable.test(link.name), nowMono);
-  }
-
-  /** Returns a hop over a link that has the member's retained beacon, until a live one is due. */
-  public Optional<Hop> retainedHopTo(Author member, Predicate<LinkName> usable, long nowMono) {
-    return firstHop(
-        member, link -> link.awaitsLiveBeacon(member, nowMono) && usable.test(link.name), nowMono);
-  }
-
-  private Optional<Hop> firstHop(Author member, Predicate<LinkSession> leadsThere, long nowMono) {
     return links
         .activeSessions()
-        .filter(leadsThere)
+        .filter(link -> link.isProbablyBack(member, nowMono) && usable.test(link.name))
         .map(link -> link.hopTo(member, nowMono))
         .findFirst();
   }

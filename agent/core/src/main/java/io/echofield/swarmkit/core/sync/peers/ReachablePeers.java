@@ -50,9 +50,6 @@ public final class ReachablePeers {
 
   private final Map<Author, Peer> peersBeforeBreak = new TreeMap<>();
 
-  // For each member that is known only by its retained beacon, when a live one is due.
-  private final Map<Author, Long> liveBeaconDueMono = new TreeMap<>();
-
   // The peer count when the link broke, and when that value expires.
   private int previousCount;
   private long previousCountExpiryMono;
@@ -205,25 +202,6 @@ public final class ReachablePeers {
         && isWithinTimeout(peer, defaultIntervalMillis, nowMono);
   }
 
-  /** Records a member's retained beacon, which says within what time a live one follows. */
-  public void onRetainedBeacon(Author sender, Message.Beacon.LinkUsage linkUsage, long nowMono) {
-    if (!peerByAuthor.containsKey(sender)
-        && !linkUsage.feedRole().readsFeed()
-        && liveBeaconDueMono.size() < PEERS_MAX) {
-      liveBeaconDueMono.put(sender, nowMono + linkUsage.nextBeaconSeconds() * 1_000L);
-    }
-  }
-
-  /** Returns the number of members, with those that are known only by their retained beacons. */
-  public int countWithRetained() {
-    return count() + liveBeaconDueMono.size();
-  }
-
-  /** Whether a member is known only by its retained beacon, and a live one is not yet overdue. */
-  public boolean awaitsLiveBeacon(Author member, long nowMono) {
-    return nowMono <= liveBeaconDueMono.getOrDefault(member, Long.MIN_VALUE);
-  }
-
   private static boolean isWithinTimeout(Peer peer, long defaultIntervalMillis, long nowMono) {
     long longest =
         Math.max(
@@ -281,7 +259,6 @@ public final class ReachablePeers {
       peer.session = session;
       peer.beaconStamp = new Message.Stamp(session, 0);
       peerByAuthor.put(sender, peer);
-      liveBeaconDueMono.remove(sender);
     }
     // A member that lost its store may reuse an earlier session number. Let it time out, so that it
     // rejoins as a new peer.
@@ -354,7 +331,6 @@ public final class ReachablePeers {
       peersBeforeBreak.putAll(peerByAuthor);
     }
     peerByAuthor.clear();
-    liveBeaconDueMono.clear();
     recount();
   }
 }

@@ -27,7 +27,7 @@ class FormerHopTest {
   }
 
   private boolean tries() {
-    return station.core().formerHopTo(base.author(), link -> true).isPresent();
+    return station.core().likelyHopTo(base.author(), link -> true).isPresent();
   }
 
   @Test
