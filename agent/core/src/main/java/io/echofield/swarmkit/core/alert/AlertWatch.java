@@ -104,7 +104,8 @@ public final class AlertWatch {
             stalledTasks(node, now),
             alertIndex.judgesVisits(node),
             now);
-    returnTracker.update(views, now.wallMillis());
+    returnTracker.update(
+        views, machine -> node.board().isOverdue(machine, now.wallMillis()), now.wallMillis());
     FleetSnapshot fleet =
         FleetSnapshot.of(node, now, views, conditions, paused, returnTracker, readings);
     sendDelay.beginPoll(node, now, canSendSinceMono);

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Tracks, in memory, since when each machine has been reachable. */
 final class ReturnTracker {
@@ -40,14 +41,21 @@ final class ReturnTracker {
   /** The machines that were known through a gateway's feed at the last update. */
   private final SortedSet<Author> machinesInFeed = new TreeSet<>();
 
-  void update(List<PeerView> views, long nowWallMillis) {
+  /**
+   * Notes which machines have returned.
+   *
+   * @param isOverdue whether a machine's next message should have come
+   */
+  void update(List<PeerView> views, Predicate<Author> isOverdue, long nowWallMillis) {
     for (PeerView view : views) {
       Author machine = AlertedMachine.idOf(view);
       if (machinesInFeed.remove(machine) && !view.viaFeed()) {
         // The feed has ended, so only the machine's own messages apply from now on.
         firstMessageByMachine.remove(machine);
       }
-      if (view.state().isReachable()) {
+      // A message after a gap does not confirm the one before it, because it may be a replay.
+      boolean hasGap = reachableSince(view).isEmpty() && isOverdue.test(machine);
+      if (view.state().isReachable() && !hasGap) {
         view.peer()
             .ifPresent(peer ->
                 firstMessageByMachine.merge(

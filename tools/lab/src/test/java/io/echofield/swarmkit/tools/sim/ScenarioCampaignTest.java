@@ -288,6 +288,12 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(14_223_910).violations()).isEmpty();
   }
 
+  @Test
+  @Needs.Time
+  void aRetainedBeaconAndALateReplayMakeNoAllClear() {
+    assertThat(AlertSchedule.run(911_279_095).violations()).isEmpty();
+  }
+
   static LongStream meteredSeeds() {
     return LongStream.of(56, 71, 84, 88, 282, 315, 509, 511, 928, 2119)
         .limit(Sizes.of("alarm.metered", 1, 10));
