@@ -13,7 +13,7 @@
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>
       <artifactId>echofield-agent</artifactId>
-      <version>0.4.0-SNAPSHOT</version>
+      <version>0.4.0</version>
     </dependency>
   </dependencies>
 
