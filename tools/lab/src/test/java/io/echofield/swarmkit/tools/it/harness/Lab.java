@@ -340,9 +340,18 @@ public final class Lab implements AutoCloseable {
     public AnswerFields ask(String verb, Map<String, Object> arguments) {
       ApiAnswer answer = calls.call(verb, arguments);
       if (answer.isError()) {
-        throw new AssertionError(name + " " + verb + ": " + answer.document());
+        throw new AssertionError(name + " " + verb + ": " + answer.document() + "\n" + logText());
       }
       return new AnswerFields(answer.document());
+    }
+
+    /** The scratch folder is deleted after a test, so a failure must bring the log along. */
+    private String logText() {
+      try {
+        return Files.readString(log, UTF_8);
+      } catch (IOException e) {
+        return "its log cannot be read: " + e;
+      }
     }
 
     public String addNotify(String text) {
