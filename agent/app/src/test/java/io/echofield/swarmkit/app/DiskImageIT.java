@@ -130,6 +130,9 @@ class DiskImageIT {
   void aMachineThatIsRestoredAfterAKeyChangeIsSeen() throws Exception {
     joinAndCopyTo("backup");
     ok(base, "swarm.rotate", Map.of());
+    // A start ends the overlap of the keys (K-5), so the van is seen only once it uses the new one.
+    base.close();
+    base = start("base");
     runUntilSeen();
     runUntilSeen();
 
