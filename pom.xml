@@ -31,7 +31,7 @@
 
   <properties>
     <!-- The version of everything: programs, packages and libraries. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0-SNAPSHOT</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>

@@ -13,7 +13,7 @@
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>
       <artifactId>echofield-agent</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 
