@@ -56,15 +56,14 @@ final class UpgradeRolls implements GroupHook {
    * the order must not wait for the packages to arrive.
    */
   static boolean isBehindVan(SwarmNode core, Author machine) {
-    return PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, machine).version())
-        && core.board()
-            .view(machine, core.now().wallMillis())
-            .filter(view -> view.peer().filter(Peer::hasCarriedReport).isPresent())
-            .flatMap(PeerView::via)
-            .flatMap(core::profile)
-            .flatMap(profile -> profile.consent())
-            .filter(consent -> consent.accepts().stream().anyMatch(Carriers::isConsent))
-            .isPresent();
+    return core.board()
+        .view(machine, core.now().wallMillis())
+        .filter(view -> view.peer().filter(Peer::hasCarriedReport).isPresent())
+        .flatMap(PeerView::via)
+        .flatMap(core::profile)
+        .flatMap(profile -> profile.consent())
+        .filter(consent -> consent.accepts().stream().anyMatch(Carriers::isConsent))
+        .isPresent();
   }
 
   private boolean hasOnlyNarrowRoute(SwarmNode core, Author machine) {

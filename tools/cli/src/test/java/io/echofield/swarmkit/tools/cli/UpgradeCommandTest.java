@@ -36,7 +36,6 @@ class UpgradeCommandTest {
   @TempDir private Path folder;
   private String main;
   private String broker;
-  private String leader = "base";
   private boolean restartsInTheRoll;
   private final List<Map<String, Object>> added = new ArrayList<>();
   private final Map<String, String> helps = new HashMap<>(HELPS);
@@ -68,7 +67,7 @@ class UpgradeCommandTest {
                             new Row()
                                 .with("node", name)
                                 .with("version", builds.get(name))
-                                .with("self", name.equals(leader)))
+                                .with("self", name.equals("base")))
                         .toList())
                 .ok();
           }
@@ -80,7 +79,12 @@ class UpgradeCommandTest {
   void describeFleet() throws IOException {
     main = signed("echofield", VERSION);
     broker = signed("echofield-broker", VERSION);
-    ways("free");
+    agent.answers(
+        "file.check",
+        """
+        {"machines":[{"node":"base","way":"free"},{"node":"van-1","way":"free"},
+                     {"node":"van-2","way":"away"},{"node":"van-3","way":"free"}]}
+        """);
     agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\",\"van-2\"]}");
     agent.answers("file.upload", "{\"file\":\"ab\"}");
     agent.answers("task.add", "{\"id\":\"" + ID + "\"}");
@@ -92,16 +96,6 @@ class UpgradeCommandTest {
                      {"node":"van-2","status":"waiting","text":"away"}]}
         """
             .formatted(ID));
-  }
-
-  private void ways(String ofVan1) throws IOException {
-    agent.answers(
-        "file.check",
-        """
-        {"machines":[{"node":"base","way":"free"},{"node":"van-1","way":"%s"},
-                     {"node":"van-2","way":"away"},{"node":"van-3","way":"free"}]}
-        """
-            .formatted(ofVan1));
   }
 
   private String signed(String name, String version) throws IOException {
@@ -124,8 +118,7 @@ class UpgradeCommandTest {
     assertThat(added.get(2)).containsEntry("batch", 1).containsEntry("after", ID);
     assertThat(agent.err())
         .containsPattern("van-1 +0.2.0.aaaaaaaa +echofield\n")
-        .contains(
-            "Up to date: van-3", "Add-ons unknown: van-2", "No rollback: van-2", "Away: van-2");
+        .contains("Up to date: van-3", "Add-ons unknown: van-2", "Out of reach: van-2");
     assertThat(agent.out()).contains(OLD + " -> " + NEW, "2 done, 1 waiting.");
     assertThat((agent.err() + agent.out()).lines()).allMatch(line -> line.length() <= 80);
   }
@@ -148,16 +141,6 @@ class UpgradeCommandTest {
         "{\"machines\":[{\"node\":\"van-1\",\"packages\":[\"echofield\",\"echofield-lab\"]}]}");
 
     refuses("van-1 has the add-on echofield-lab", main, broker);
-  }
-
-  @Test
-  void aLeaderOfTheReleaseShouldBeUpgradedFirst() {
-    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
-    assertThat(agent.err()).doesNotContain(" first");
-    leader = "van-2";
-    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
-    assertThat(agent.err()).contains("Upgrade van-2 first");
-    assertThat(added).isEmpty();
   }
 
   @Test
@@ -191,18 +174,6 @@ class UpgradeCommandTest {
                 NEW,
                 "packages",
                 List.of("echofield")));
-  }
-
-  @Test
-  void aMachineThatNoFileCanReachIsLeftOut() throws IOException {
-    ways("narrow");
-    agent.answers("task.check", "{\"nodes\":[\"base\",\"van-2\"]}");
-
-    assertThat(agent.run("upgrade", main, broker, "--all", "--no-wait")).isZero();
-
-    assertThat(agent.err()).contains("no broker or HTTP link: van-1");
-    assertThat(agent.out()).isEqualTo("added " + ID + "\n");
-    assertThat(added).allMatch(task -> task.get("on").equals("*,!van-1,!van-3"));
   }
 
   @Test

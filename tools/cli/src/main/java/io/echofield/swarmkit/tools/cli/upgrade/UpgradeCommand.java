@@ -12,7 +12,6 @@ import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
 import io.echofield.swarmkit.feature.transfer.answers.TransferRoute;
@@ -170,12 +169,6 @@ public final class UpgradeCommand extends Subcommand {
     upToDateNodes =
         nodesMatching(name ->
             !unchecked && build.filter(it -> it.equals(versionByNode.get(name))).isPresent());
-    List<String> narrow =
-        nodesMatching(name ->
-            !unchecked
-                && !upToDateNodes.contains(name)
-                && routeByNode.get(name) == TransferRoute.NARROW
-                && !mayUseCarrier(name));
     if (!upToDateNodes.isEmpty()) {
       // This check fails while an earlier rollout is active, in which a machine may still roll
       // back.
@@ -184,12 +177,7 @@ public final class UpgradeCommand extends Subcommand {
               agent.call("task.check", upgradeOrder(upToDateNodes).with("unchecked", true)));
     }
     printNote("Up to date: %s.", upToDateNodes);
-    printNote(
-        "Skipped, because there is no broker or HTTP link: %s. Versions up to 0.2.0 take no"
-            + " files from a van or USB drive.",
-        narrow);
-    List<String> left =
-        nodesMatching(name -> !upToDateNodes.contains(name) && !narrow.contains(name));
+    List<String> left = nodesMatching(name -> !upToDateNodes.contains(name));
     if (left.isEmpty()) {
       return left;
     }
@@ -231,14 +219,6 @@ public final class UpgradeCommand extends Subcommand {
         "Add-ons unknown: %s. Such a machine gets all files, and installs those that it has.",
         unknown);
     printNote(
-        "No rollback: %s. Version 0.1.0 cannot roll back automatically if the new one fails.",
-        names.stream().filter(name -> versionByNode.get(name).startsWith("0.1.")).toList());
-    printNote(
-        "Away: %s. Such a machine is upgraded when it returns.",
-        nodesWithRoute(names, TransferRoute.AWAY).stream()
-            .filter(name -> !mayUseCarrier(name))
-            .toList());
-    printNote(
         "Out of reach: %s. Such a machine comes last, and is upgraded when it returns, or when a"
             + " van or USB drive brings the packages. The result comes back the same way. To see"
             + " where the packages are: echofield file list",
@@ -257,8 +237,7 @@ public final class UpgradeCommand extends Subcommand {
 
   private boolean mayUseCarrier(String name) {
     TransferRoute route = routeByNode.get(name);
-    return (route == TransferRoute.AWAY || route == TransferRoute.NARROW)
-        && PeerAbilities.mayTakeCarriedFiles(versionByNode.get(name));
+    return route == TransferRoute.AWAY || route == TransferRoute.NARROW;
   }
 
   /** Returns the packages that machines have recorded; none if the agent lacks this call. */
@@ -366,11 +345,6 @@ public final class UpgradeCommand extends Subcommand {
         RestartWait.repeat(globals, RESTART_TIMEOUT, () -> agent.call("node.list", Map.of()));
     for (NodeRow node : AnswerPrinter.check(nodes).as(NodeList.class).nodes()) {
       builds.put(node.node(), node.version().orElse("unknown"));
-      if (versionByNode == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
-        printNote(
-            "Upgrade %s first: version 0.1.0 does not verify the builds that it rolls out.",
-            List.of(node.node()));
-      }
     }
     return builds;
   }
