@@ -11,7 +11,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.time.Instant;
@@ -37,12 +36,6 @@ final class SharedReport {
   private final long nowMillis = System.currentTimeMillis();
   private final List<Map<String, Object>> settings;
   private final List<Map<String, Object>> ignored = new ArrayList<>();
-
-  /**
-   * Rows of first-release machines, by settings text. They cannot report the features that {@link
-   * SplitText#withReplacements} hides from them.
-   */
-  private final Map<String, List<Row>> firstReleaseRowsByYaml = new HashMap<>();
 
   /** The rows of the machines that have answered, by settings text. */
   private final Map<String, List<AnsweredRow>> answeredRowsByYaml = new HashMap<>();
@@ -82,8 +75,6 @@ final class SharedReport {
       row.put("rules", counts.rules());
       row.put("schedules", counts.schedules());
     }
-    firstReleaseRowsByYaml.forEach((yaml, rows) ->
-        configuration.unsupportedFeatures(yaml).forEach(phrase -> addDetail(rows, phrase)));
     answeredRowsByYaml.forEach((yaml, rows) ->
         configuration.maskedKeys(yaml).forEach((release, keys) -> addLacking(rows, release, keys)));
     return Documents.of("config.shared")
@@ -176,10 +167,6 @@ final class SharedReport {
             .map(one -> one.state().word())
             .orElseGet(() -> stateWithoutAnswer(view, member, share));
     Row row = new Row();
-    if (new PeerAbilities(node, member.author()).isFirstRelease()
-        && answer.filter(RolloutRemarks::hasReadAll).isPresent()) {
-      firstReleaseRowsByYaml.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
-    }
     if (answer.isPresent()) {
       answeredRowsByYaml
           .computeIfAbsent(content.yaml(), yaml -> new ArrayList<>())
