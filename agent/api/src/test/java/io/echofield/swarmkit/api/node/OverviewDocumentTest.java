@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OverviewDocumentTest {
   private static final long MINUTE = 60_000;
 
-  @ParameterizedTest(name = "peer of an earlier release: {0}")
+  @ParameterizedTest(name = "peer that cannot send a feed: {0}")
   @CsvSource({"false, both-well", "true, were-well"})
-  void aMeteredNodeWithoutAFeedSaysThatItsNewsAreOld(boolean earlier, String code) {
+  void aMeteredNodeWithoutAFeedSaysThatItsNewsAreOld(boolean liveOnly, String code) {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("lan");
-    swarm.node("base", cell).earlierRelease = earlier;
+    swarm.node("base", cell).liveOnly = liveOnly;
     VirtualNode van = swarm.node("van", cell);
     van.metered = true;
     swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A van whose link costs money, at a site with other nodes. */
@@ -68,20 +69,19 @@ class MeteredTest {
     }
   }
 
-  private VirtualNode node(boolean earlier) {
+  private VirtualNode node() {
     VirtualNode node = swarm.node(cell);
     node.maxAgeMillis = 15 * MINUTE;
-    node.earlierRelease = earlier;
     return node;
   }
 
   /** Starts a van and so many others. */
-  private List<VirtualNode> begin(int others, boolean earlier) {
+  private List<VirtualNode> begin(int others) {
     List<VirtualNode> site = new ArrayList<>();
     for (int i = 0; i < others; i++) {
-      site.add(node(earlier));
+      site.add(node());
     }
-    van = node(false);
+    van = node();
     van.metered = true;
     swarm.startAll();
     swarm.watch(received);
@@ -103,7 +103,7 @@ class MeteredTest {
   @Campaign
   @Needs.Time
   void anIdleMeteredNodeAmongThirtyTransfersFewBytes() {
-    List<VirtualNode> site = begin(29, false);
+    List<VirtualNode> site = begin(29);
     int minutes = Sizes.of("metered.minutes", 30, 120);
     swarm.run(minutes * MINUTE);
     assertThat(received.frames).containsOnlyKeys(Channel.FEED);
@@ -115,7 +115,7 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void newTasksAndResultsTakeLessThanASecond() {
-    List<VirtualNode> site = begin(9, false);
+    List<VirtualNode> site = begin(9);
     TaskId forVan = site.get(3).add(van, "noop").orElseThrow();
     TaskId ofVan = van.add(site.get(5), "noop").orElseThrow();
     swarm.run(SECOND);
@@ -126,7 +126,7 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void faultsAndSilenceOfPeersShowSoon() {
-    List<VirtualNode> site = begin(5, false);
+    List<VirtualNode> site = begin(5);
     VirtualNode pump = site.get(2);
     pump.machine = () -> Findings.of(List.of(new Reading("tank_pct", 2_000, HealthState.CRITICAL)));
     swarm.run(35 * SECOND);
@@ -142,8 +142,8 @@ class MeteredTest {
 
   @Test
   void aCriticalStateDoesNotWaitForTheBeaconThatGreetsANewPeer() {
-    VirtualNode base = node(false);
-    van = node(false);
+    VirtualNode base = node();
+    van = node();
     van.metered = true;
     swarm.startAll();
     swarm.run(5 * SECOND);
@@ -155,10 +155,9 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void aDegradedNodeAndItsRecoveryShowSoonWhoeverItIs() {
-    VirtualNode released = node(true);
-    List<VirtualNode> site = begin(2, false);
-    for (VirtualNode pump : List.of(released, site.get(0), site.get(1), van)) {
-      VirtualNode reader = pump.equals(van) ? released : van;
+    List<VirtualNode> site = begin(3);
+    for (VirtualNode pump : List.of(site.get(0), site.get(1), site.get(2), van)) {
+      VirtualNode reader = pump.equals(van) ? site.get(0) : van;
       swarm.run(5 * MINUTE);
       pump.machine = () -> LOW;
       swarm.run(35 * SECOND);
@@ -173,8 +172,8 @@ class MeteredTest {
   @Shows("X-49")
   @Needs.Time
   void aFlappingPeerIsShownAsDegradedAndCostsLittle() {
-    VirtualNode pump = node(true);
-    begin(2, false);
+    VirtualNode pump = node();
+    begin(2);
     pump.machine = () -> swarm.nowMillis() / (30 * SECOND) % 2 == 0 ? LOW : Findings.of(List.of());
     swarm.run(10 * MINUTE);
     assertThat(seen(van, pump)).isEqualTo(PeerState.DEGRADED);
@@ -185,7 +184,7 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void aPauseOfAPeerIsKnownImmediately() {
-    VirtualNode pump = begin(5, false).get(2);
+    VirtualNode pump = begin(5).get(2);
     pump.machine = () -> Findings.of(List.of(new Reading("pause", 40_000, HealthState.OK)));
     swarm.run(33 * SECOND);
     assertThat(
@@ -196,7 +195,7 @@ class MeteredTest {
 
   @Test
   void aMeteredNodePublishesALastDocumentAtShutdown() {
-    begin(1, false);
+    begin(1);
     long before = documents();
     van.sendShutdownNotice();
     assertThat(documents()).isEqualTo(before + 1);
@@ -205,7 +204,7 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void anotherNodeTakesOverTheFeed() {
-    List<VirtualNode> site = begin(5, false);
+    List<VirtualNode> site = begin(5);
     VirtualNode feeder = feeder(site);
     cell.publishesWills = true;
     feeder.crash();
@@ -219,7 +218,7 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   void aFeederThatRestartsLeavesNoGap() {
-    List<VirtualNode> site = begin(5, false);
+    List<VirtualNode> site = begin(5);
     VirtualNode feeder = feeder(site);
     VirtualNode other =
         site.stream().filter(node -> !node.equals(feeder)).findFirst().orElseThrow();
@@ -243,7 +242,7 @@ class MeteredTest {
   void aReaderThatWasCutOffBehindABridgeLearnsWhoWasLostMeanwhile() {
     VirtualCell depot = swarm.cell("depot");
     VirtualBridge bridge = swarm.bridge(cell, depot);
-    List<VirtualNode> site = new ArrayList<>(List.of(node(false), node(false), node(false)));
+    List<VirtualNode> site = new ArrayList<>(List.of(node(), node(), node()));
     van = swarm.node(depot);
     van.maxAgeMillis = 15 * MINUTE;
     van.metered = true;
@@ -273,7 +272,7 @@ class MeteredTest {
 
   @Test
   void entriesWrittenWithoutAFeederArriveWithTheNextFeed() {
-    List<VirtualNode> site = begin(5, false);
+    List<VirtualNode> site = begin(5);
     VirtualNode feeder = feeder(site);
     feeder.crash();
     VirtualNode other = site.stream().filter(VirtualNode::isRunning).findFirst().orElseThrow();
@@ -284,8 +283,10 @@ class MeteredTest {
 
   @Test
   @Needs.Time
-  void withNodesOfEarlierReleasesAloneTasksComeFromTheirTails() {
-    List<VirtualNode> site = begin(9, true);
+  void withoutANodeThatCanSendAFeedTasksComeFromTheTails() {
+    List<VirtualNode> site = Stream.generate(this::node).limit(9).toList();
+    site.forEach(node -> node.liveOnly = true);
+    begin(0);
     swarm.run(4 * MINUTE);
     assertThat(received.frames.keySet()).isSubsetOf(Channel.TAIL);
     TaskId task = site.get(3).add(van, "noop").orElseThrow();
@@ -297,12 +298,12 @@ class MeteredTest {
 
   @Test
   void aLongAnyNodeTaskStaysWithTheMeteredNode() {
-    begin(0, false);
+    begin(0);
     van.remedyMillis = 10 * MINUTE;
     TaskId task = van.addForAny("noop", 1).orElseThrow();
     swarm.run(20 * SECOND);
     assertThat(has(van, task, TaskStatus.RUNNING)).isTrue();
-    List<VirtualNode> site = List.of(node(false), node(true), node(false));
+    List<VirtualNode> site = List.of(node(), node(), node());
     site.forEach(VirtualNode::start);
     swarm.run(15 * MINUTE);
     assertThat(has(site.get(0), task, TaskStatus.DONE)).isTrue();
@@ -311,9 +312,9 @@ class MeteredTest {
 
   @Test
   void meteredNodesAloneOnABrokerStillShareTheirTasks() {
-    List<VirtualNode> vans = List.of(node(false), node(false));
+    List<VirtualNode> vans = List.of(node(), node());
     vans.forEach(node -> node.metered = true);
-    begin(0, false);
+    begin(0);
     swarm.run(10 * MINUTE);
     TaskId task = van.add(vans.get(0), "noop").orElseThrow();
     swarm.run(20 * SECOND);
@@ -325,7 +326,7 @@ class MeteredTest {
   @Test
   @Shows("T-9")
   void healthDocumentsAreRenewedOnChangesAndOtherwiseSeldom() {
-    VirtualNode base = begin(1, false).get(0);
+    VirtualNode base = begin(1).get(0);
     swarm.run(HOUR);
     long idle = documents();
     swarm.run(HOUR);
@@ -342,7 +343,7 @@ class MeteredTest {
 
   @Test
   void entriesThatAMeteredNodeWroteOfflineArriveLater() {
-    List<VirtualNode> site = begin(5, false);
+    List<VirtualNode> site = begin(5);
     van.cut(cell);
     TaskId ofVan = van.add(site.get(1), "noop").orElseThrow();
     TaskId forVan = site.get(2).add(van, "noop").orElseThrow();

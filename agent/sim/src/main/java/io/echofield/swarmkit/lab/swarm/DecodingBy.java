@@ -10,38 +10,15 @@ import io.echofield.swarmkit.core.sync.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** A frame codec that delegates encoding to another codec and decodes with a given function. */
 public final class DecodingBy implements FrameCodec {
   private final FrameCodec codec;
   private final Function<Bytes, Decoded<Frame>> decode;
-  private final UnaryOperator<Message> beforeEncode;
 
   public DecodingBy(FrameCodec codec, Function<Bytes, Decoded<Frame>> decode) {
-    this(codec, decode, UnaryOperator.identity());
-  }
-
-  private DecodingBy(
-      FrameCodec codec,
-      Function<Bytes, Decoded<Frame>> decode,
-      UnaryOperator<Message> beforeEncode) {
     this.codec = codec;
     this.decode = decode;
-    this.beforeEncode = beforeEncode;
-  }
-
-  /**
-   * Returns a codec of an earlier release, which does not know {@link Message.Beacon.LinkUsage}.
-   */
-  DecodingBy asEarlierRelease() {
-    return new DecodingBy(
-        codec,
-        frame ->
-            decode.apply(frame) instanceof Decoded.Accepted<Frame> accepted
-                ? new Decoded.Accepted<>(asEarlierRelease(accepted.value()))
-                : decode.apply(frame),
-        DecodingBy::asEarlierRelease);
   }
 
   static Decoded<Frame> withoutFarNodes(Decoded<Frame> decoded) {
@@ -71,20 +48,9 @@ public final class DecodingBy implements FrameCodec {
         new Frame(frame.sender(), near, frame.signature(), frame.signedPart()));
   }
 
-  private static Frame asEarlierRelease(Frame frame) {
-    return new Frame(
-        frame.sender(), asEarlierRelease(frame.message()), frame.signature(), frame.signedPart());
-  }
-
-  private static Message asEarlierRelease(Message message) {
-    return message instanceof Message.Beacon beacon
-        ? beacon.with(Message.Beacon.LinkUsage.NONE)
-        : message;
-  }
-
   @Override
   public Bytes encode(Message message, Optional<Signer> signer) {
-    return codec.encode(beforeEncode.apply(message), signer);
+    return codec.encode(message, signer);
   }
 
   @Override

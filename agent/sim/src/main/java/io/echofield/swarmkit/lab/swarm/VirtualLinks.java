@@ -211,7 +211,7 @@ final class VirtualLinks {
           cell,
           now -> new Event.PeerVanished(now, cell.name(), payload.node(), payload.endedSession()));
     }
-    if (!node.earlierRelease && !cell.http) {
+    if (!cell.http) {
       applyIfConnected(
           cell,
           now ->

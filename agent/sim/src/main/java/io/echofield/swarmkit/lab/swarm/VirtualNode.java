@@ -79,9 +79,6 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** The node's slow connections by cell; set before it starts. */
   public final Map<VirtualCell, VirtualLine> slowLines = new HashMap<>();
 
-  /** Whether the node's beacons are those of an earlier release; applies from its next start. */
-  public boolean earlierRelease;
-
   /** Whether the node publishes its health after each check; applies from its next start. */
   public boolean publishesEveryReport;
 

@@ -35,7 +35,7 @@ final class VirtualParts {
             maxAge,
             node.liveOnly,
             node.publishesEveryReport,
-            node.earlierRelease ? List.of() : node.linksWithoutDocuments),
+            node.linksWithoutDocuments),
         List.of(),
         node.cells().stream().map(VirtualCell::name).toList(),
         node.rules,
@@ -51,12 +51,11 @@ final class VirtualParts {
   NodeParts parts() {
     SwarmParts parts = swarm.parts();
     EntryCodec codec = parts.codec();
-    DecodingBy frames = new DecodingBy(swarm.frames(node.author()), swarm::decode);
     NodeParts untampered =
         new NodeParts(
             parts.hash(),
             swarm.watchers().isEmpty() ? codec : new ObservedCodec(codec),
-            node.earlierRelease ? frames.asEarlierRelease() : frames,
+            new DecodingBy(swarm.frames(node.author()), swarm::decode),
             node.keys(),
             parts.keys().verifier(),
             swarm.isOpen() ? Optional.empty() : Optional.of(parts.authority().publicKey()),

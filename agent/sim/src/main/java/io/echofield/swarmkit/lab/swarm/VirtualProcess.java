@@ -266,9 +266,7 @@ final class VirtualProcess {
       VirtualCell cell = cell(frame.link());
       swarm.send(node, cell, frame.channel(), frame.slot(), frame.frame());
     } else if (send instanceof Send.OfRelayedNode far) {
-      if (!node.earlierRelease) {
-        cell(far.link()).publishRelayedHealth(node, far.node());
-      }
+      cell(far.link()).publishRelayedHealth(node, far.node());
     } else if (send instanceof Send.OfClearedHealth cleared) {
       cell(cleared.link()).health.publish(node, Payload.clearing(cleared.node()));
     } else if (send instanceof Send.OfListening subscription) {

@@ -147,7 +147,6 @@ public final class VirtualSwarm {
   public VirtualNode copyOf(VirtualNode original, VirtualCell... onCells) {
     VirtualNode copy = new VirtualNode(this, nodes.size(), original.id(), List.of(onCells));
     copy.copyFrom(original);
-    copy.earlierRelease = original.earlierRelease;
     copy.version = original.version;
     nodes.add(copy);
     return copy;

@@ -29,7 +29,7 @@ final class Grammar {
           "cell NAME meshtastic [preset LongFast|MediumFast|ShortFast] [region EU_868|EU_866|US]"
               + " [signed] [frame COUNT] [airtime COUNT]",
           "bridge NAME CELL CELL",
-          "node NAME [metered|earlier] on CELL...",
+          "node NAME [metered] on CELL...",
           "start all|NODE",
           "wait|leap TIME",
           "crash NODE [before|after commit]",

@@ -264,7 +264,10 @@ public final class HealingSchedule {
       // Keep the first node unmetered: metered nodes on their own learn of each other's faults only
       // occasionally.
       node.metered = i > 0 && random.nextInt(3) == 0;
-      node.earlierRelease = i > 0 && !node.metered && random.nextInt(4) == 0;
+      var _ =
+          i > 0
+              && !node.metered
+              && random.nextInt(4) == 0; // The seeds that tests name depend on this draw.
       node.remedyMillis = 500L + random.nextInt(20_000);
       node.clock.skewMillis = CLOCK_SKEWS_MILLIS.get(random.nextInt(CLOCK_SKEWS_MILLIS.size()));
       List<ActionName> steps = new ArrayList<>(List.of(new ActionName("restart")));

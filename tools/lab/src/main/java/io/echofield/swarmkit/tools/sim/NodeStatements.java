@@ -66,9 +66,6 @@ final class NodeStatements {
       node.maxAgeMillis = AGENT_MAX_AGE_MILLIS;
     }
     node.metered = s.word(2).equals("metered");
-    node.earlierRelease = s.word(2).equals("earlier");
-    // Without a version, a gateway has to guess whether the node's health is confidential.
-    node.version = node.earlierRelease ? "0.2.0" : "0.4.0";
     simulation.add(s.word(1), node);
   }
 

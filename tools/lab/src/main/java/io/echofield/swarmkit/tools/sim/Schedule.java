@@ -150,15 +150,9 @@ public final class Schedule {
     return setup;
   }
 
-  /**
-   * Returns a random node type: a third of the nodes are metered, and some run an earlier release.
-   */
+  /** Returns a random node type: a third of the nodes are metered. */
   private String randomNodeType() {
-    int draw = random.nextInt(6);
-    if (draw < 2) {
-      return " metered";
-    }
-    return draw == 2 ? " earlier" : "";
+    return random.nextInt(6) < 2 ? " metered" : "";
   }
 
   private String lan() {

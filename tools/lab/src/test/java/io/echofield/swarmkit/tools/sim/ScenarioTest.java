@@ -57,7 +57,7 @@ class ScenarioTest {
           cell c radio fraem 100;            expected: cell NAME [forgetful] [frame COUNT] [rate COUNT], or: cell NAME radio
           link c loss 0.1;                   link CELL loss SHARE dup SHARE delay TIME TIME
           link c loss 1.1 dup 0 delay 1s 2s; link CELL loss SHARE dup SHARE delay TIME TIME
-          node a;                            expected: node NAME [metered|earlier] on CELL...
+          node a;                            expected: node NAME [metered] on CELL...
           a adds noop for;                   expected: NODE adds ACTION for any|NODE [after TASK] [exclusive] [as TASK]
           expect task t finished;            expected: expect task TASK STATUS
           clock a 1999;                      expected: clock NODE true|1970|2099|SHIFT

@@ -25,7 +25,7 @@ class UnfedNodesTest {
         cell far
         cell lan forgetful
         node office on far
-        node gate earlier on far lan
+        node gate metered on far lan
         node a metered on lan
         node b metered on lan
         node c metered on lan
@@ -49,8 +49,8 @@ class UnfedNodesTest {
         cell c2
         bridge b0 c0 c2
         node n0 metered on c2
-        node n1 earlier on c2
-        node n2 earlier on c0 c1
+        node n1 metered on c2
+        node n2 metered on c0 c1
         node n3 metered on c1
         node n4 on c1
         node n5 metered on c2

@@ -32,17 +32,16 @@ class HealthGatewayTest {
   private final VirtualNode base = swarm.node("base", hq, hub);
 
   @ParameterizedTest
-  @ValueSource(strings = {"current", "earlier", "metered"})
-  void aVanThatMovedDoesNotStayOffline(String kind) {
+  @ValueSource(booleans = {false, true})
+  void aVanThatMovedDoesNotStayOffline(boolean metered) {
     swarm.bridge(hq, site);
     VirtualNode van = swarm.node("van", site, hq);
-    van.earlierRelease = kind.equals("earlier");
-    van.metered = kind.equals("metered");
+    van.metered = metered;
     begin();
     van.cutWithWill(site, 15 * SECOND);
     swarm.run(15 * SECOND);
     assertThat(topic(van).offline()).isTrue();
-    swarm.run(van.metered ? 6 * MINUTE : van.earlierRelease ? MINUTE : SECOND);
+    swarm.run(van.metered ? 6 * MINUTE : SECOND);
     assertThat(topic(van).offline()).isFalse();
   }
 
@@ -169,11 +168,9 @@ class HealthGatewayTest {
     assertThat(hq.views).isEmpty();
   }
 
-  @ParameterizedTest(name = "earlier release: {0}")
-  @ValueSource(booleans = {false, true})
-  void aVanWithoutDocumentsGetsNoTopic(boolean earlier) {
+  @Test
+  void aVanWithoutDocumentsGetsNoTopic() {
     VirtualNode van = swarm.node("van", hq, hub);
-    van.earlierRelease = earlier;
     van.linksWithoutDocuments = List.of(hq.name());
     begin();
     van.cutWithWill(hq, SECOND);
@@ -287,7 +284,6 @@ class HealthGatewayTest {
     hub.http = true;
     for (VirtualNode node : swarm.nodes()) {
       node.maxAgeMillis = 15 * MINUTE;
-      node.version = node.earlierRelease ? "0.2.0" : "0.3.0";
     }
     swarm.startAll();
     swarm.run(2 * MINUTE);

@@ -51,7 +51,8 @@ public final class AlertSchedule {
       VirtualNode node = fleet.swarm.node(cell);
       node.maxAgeMillis = 900_000;
       node.metered = random.nextInt(3) == 0;
-      node.earlierRelease = !node.metered && random.nextInt(4) == 0;
+      var _ =
+          !node.metered && random.nextInt(4) == 0; // The seeds that tests name depend on this draw.
       cell.publishesWills = random.nextBoolean();
       fleet.add(new Station(fleet, random, node, cell, i < senders));
     }

@@ -164,7 +164,6 @@ final class HealthTopicsAreTrue extends Checker {
   private static boolean mayWrite(VirtualNode node, VirtualCell cell) {
     return cell.limits().retained()
         && !node.metered
-        && !node.earlierRelease
         && !node.isSuspended()
         && node.core().roster().member(node.author()).isPresent();
   }

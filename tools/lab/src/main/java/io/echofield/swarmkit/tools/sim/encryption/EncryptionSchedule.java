@@ -37,9 +37,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Simulates a closed swarm on two brokers whose operator wants encryption while some members run an
- * earlier version. Machines crash, lose links, are upgraded, restored from backups, cloned and
- * removed, and the key changes. Checks that encryption begins only when all members can read it,
+ * Simulates a closed swarm on two brokers whose operator wants encryption while some members are
+ * slow to answer its poll. Machines crash, lose links, are restored from backups, cloned and
+ * removed, and the key changes. Checks that encryption begins only when all members have answered,
  * that ledgers are equal in the end, and what {@link Eavesdropper} checks.
  */
 public final class EncryptionSchedule implements Tamper, SwarmWatcher {
@@ -87,7 +87,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     for (int left = random.nextInt(2, 5); left > 0; left--) {
       members.add(register(swarm.node(random.nextBoolean() ? west : east)));
     }
-    members.forEach(member -> member.runsEarlierRelease = random.nextInt(3) == 0);
+    members.forEach(member -> member.withholdsAnswer = random.nextInt(3) == 0);
     swarm.tamper(this);
     swarm.watch(this);
   }
@@ -129,8 +129,8 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
       node.start();
     } else if (node.isCut(cell)) {
       node.heal(cell);
-    } else if (member.runsEarlierRelease && random.nextBoolean()) {
-      upgrade(member);
+    } else if (member.withholdsAnswer && random.nextBoolean()) {
+      restartAndAnswer(member);
     } else {
       switch (random.nextInt(12)) {
         case 0, 1 -> node.crash();
@@ -146,9 +146,9 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     }
   }
 
-  private void upgrade(KeyedNode member) {
+  private void restartAndAnswer(KeyedNode member) {
     member.node.leave();
-    member.runsEarlierRelease = false;
+    member.withholdsAnswer = false;
     member.node.start();
   }
 
@@ -166,7 +166,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   /** Starts a second machine from a copy of the SD card; both run until the end. */
   private void startDuplicate(KeyedNode member) {
-    if (!member.runsEarlierRelease && keyedByNode.size() < members.size() + 3) {
+    if (!member.withholdsAnswer && keyedByNode.size() < members.size() + 3) {
       member.node.crash();
       KeyedNode clone = register(swarm.copyOf(member.node, swarm.cell(random.nextInt(2))));
       clone.keyFileEncrypts = member.keyFileEncrypts;
@@ -207,8 +207,8 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
       base.node.command(EncryptionPoll.question());
     } else if (poll.membersWithoutAnswer().isEmpty()) {
       members.stream()
-          .filter(one -> one.runsEarlierRelease && isMember(one))
-          .forEach(one -> violations.add("encryption began, and locked out " + one.node));
+          .filter(one -> one.withholdsAnswer && isMember(one))
+          .forEach(one -> violations.add("encryption began without an answer of " + one.node));
       changeRoster(RosterChange.encryption());
     }
   }
@@ -241,7 +241,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     for (KeyedNode member : members) {
       member.node.cells().forEach(member.node::heal);
       member.node.crash();
-      member.runsEarlierRelease = false;
+      member.withholdsAnswer = false;
       member.node.start();
     }
     long end = swarm.nowMillis() + SETTLE_MILLIS;

@@ -15,7 +15,6 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.feature.encryption.EncryptionPoll;
-import io.echofield.swarmkit.lab.swarm.DecodingBy;
 import io.echofield.swarmkit.lab.swarm.RealKeys;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -24,7 +23,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
-import io.echofield.swarmkit.wire.FrameCipher;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +36,8 @@ public final class KeyedNode implements RosterPort {
 
   final VirtualNode node;
 
-  /** Whether the node runs a version that cannot decrypt. */
-  boolean runsEarlierRelease;
+  /** Whether the node does not answer the encryption poll yet. */
+  boolean withholdsAnswer;
 
   /** Whether the node's key file says that the swarm encrypts. */
   boolean keyFileEncrypts;
@@ -92,16 +90,7 @@ public final class KeyedNode implements RosterPort {
             swarm.random().split());
     watch = new RosterWatch(keys, router);
     wakeMonoMillis = Long.MAX_VALUE;
-    FrameCodec codec = new FrameWire(parts.hash(), keys, node.author(), parts.codec());
-    if (!runsEarlierRelease) {
-      return codec;
-    }
-    return new DecodingBy(
-        codec,
-        frame ->
-            FrameCipher.isEncrypted(frame)
-                ? new Decoded.Rejected<>(FrameCodec.WRONG_MAC)
-                : codec.decode(frame));
+    return new FrameWire(parts.hash(), keys, node.author(), parts.codec());
   }
 
   /** Does what the agent does after each commit. */
@@ -117,7 +106,7 @@ public final class KeyedNode implements RosterPort {
 
   /** Answers the operator's encryption poll, as an agent does soon after receiving it. */
   void answerPoll() {
-    if (!runsEarlierRelease) {
+    if (!withholdsAnswer) {
       poll().dueAnswer().ifPresent(node::command);
     }
   }

@@ -34,16 +34,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Checks the retention invariants V-20 to V-22. */
 final class FloorInvariants implements SwarmWatcher {
   private record Run(TaskKey task, int gen) {}
 
   final List<String> violations = new ArrayList<>();
-
-  /** The nodes that run a release without support for retention floors. */
-  final Set<VirtualNode> earlierReleaseNodes = new TreeSet<>();
 
   private final VirtualSwarm swarm;
   private final Map<TaskKey, Entry> createByTask = new HashMap<>();
@@ -128,8 +124,7 @@ final class FloorInvariants implements SwarmWatcher {
     Entry create = createByTask.get(key);
     Ledger ledger = node.core().ledger();
     boolean named =
-        !earlierReleaseNodes.contains(node)
-            && !createdSinceStart.get(node).contains(key)
+        !createdSinceStart.get(node).contains(key)
             && floors.entrySet().stream()
                 .filter(
                     floor -> floor.getValue().number() >= ledger.floors().combinedFloor().number())

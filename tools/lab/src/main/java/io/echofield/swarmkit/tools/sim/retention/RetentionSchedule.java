@@ -1,9 +1,5 @@
 package io.echofield.swarmkit.tools.sim.retention;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -11,16 +7,11 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
-import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.Verifier;
-import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.lab.swarm.CrashPoint;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
-import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
-import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -36,18 +27,19 @@ import java.util.stream.Stream;
 /**
  * Simulates a fleet that removes old tasks after every few dozen new ones, drawn from a seed.
  * Between its work machines crash, lose links, are away for a year, get old USB drives, are
- * restored from images, have wrong clocks or run an earlier release, and a second base writes
- * floors too.
+ * restored from images or have wrong clocks, and a second base writes floors too.
  */
-public final class RetentionSchedule implements Tamper {
+public final class RetentionSchedule {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;
   private static final long YEAR = 365 * 86_400_000L;
   private static final long RETAINED_TASKS = 24;
   private static final int STEPS = 3;
+
+  /** Each seed has one of the four adversarial scenarios for certain, or a random fault. */
   private static final int ATTACKS = 5;
+
   private static final long SETTLE_MILLIS_MAX = 30 * MINUTE;
-  private static final Bytes FLOOR_DOMAIN = Bytes.copyOf("echofield floor v1".getBytes(US_ASCII));
 
   private final long seed;
   private final SplittableRandom random;
@@ -55,6 +47,9 @@ public final class RetentionSchedule implements Tamper {
   private final FloorInvariants invariants;
   private final List<VirtualBase> bases = new ArrayList<>();
   private final List<TaskId> tasks = new ArrayList<>();
+
+  /** A member that does not answer the poll yet, and so must hold back the first floor. */
+  private Optional<VirtualNode> unanswering = Optional.empty();
 
   private RetentionSchedule(long seed) {
     this.seed = seed;
@@ -78,35 +73,10 @@ public final class RetentionSchedule implements Tamper {
     return new RetentionSchedule(seed).run();
   }
 
-  /**
-   * Simulates an earlier release, which stores floor notes without applying them, by rejecting
-   * their signatures.
-   */
-  @Override
-  public NodeParts parts(VirtualNode node, NodeParts parts) {
-    Verifier real = parts.verifier();
-    Verifier unaware =
-        new Verifier() {
-          @Override
-          public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
-            return !message.startsWith(FLOOR_DOMAIN) && real.verify(publicKey, message, signature);
-          }
-
-          @Override
-          public Author author(Bytes publicKey) {
-            return real.author(publicKey);
-          }
-        };
-    return new NodePartsBuilder(parts)
-        .verifier(invariants.earlierReleaseNodes.contains(node) ? unaware : real)
-        .build();
-  }
-
   private ScenarioCampaign.Result run() {
     swarm.watch(invariants);
-    swarm.tamper(this);
     VirtualNode late = randomVan();
-    invariants.earlierReleaseNodes.add(late);
+    unanswering = Optional.of(late);
     swarm.startAll();
     swarm.run(5 * SECOND);
     VirtualNode base = swarm.node(0);
@@ -115,8 +85,9 @@ public final class RetentionSchedule implements Tamper {
     if (invariants.floorsWritten() > 0) {
       invariants.reportViolation("a floor was written before %s had answered", late);
     }
-    List<List<Write>> oldRelease = late.backup();
-    upgrade(late);
+    unanswering = Optional.empty();
+    late.crash();
+    late.start();
     int attackAt = random.nextInt(STEPS);
     for (int step = 0; step < STEPS && invariants.violations.isEmpty(); step++) {
       switch (step == attackAt ? (int) (seed % ATTACKS) : random.nextInt(16)) {
@@ -124,7 +95,6 @@ public final class RetentionSchedule implements Tamper {
         case 1 -> joinsWithOldDrive(randomVan(late));
         case 2 -> restoreFromImage(random.nextInt(4) == 0 ? base : randomVan(late));
         case 3 -> deliverResultBeforeCreate();
-        case 4 -> returnsAsOldRelease(late, oldRelease);
         default -> injectRandomFault();
       }
     }
@@ -192,8 +162,7 @@ public final class RetentionSchedule implements Tamper {
 
   private void answerPolls() {
     for (VirtualNode node : running()) {
-      if (!invariants.earlierReleaseNodes.contains(node)
-          && node.core().ledger().index().advanceAll()) {
+      if (!unanswering.equals(Optional.of(node)) && node.core().ledger().index().advanceAll()) {
         KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
       }
     }
@@ -243,13 +212,7 @@ public final class RetentionSchedule implements Tamper {
     node.cells().stream().filter(node::isCut).forEach(node::heal);
   }
 
-  private void upgrade(VirtualNode node) {
-    node.crash();
-    invariants.earlierReleaseNodes.remove(node);
-    node.start();
-  }
-
-  // The five adversarial scenarios.
+  // The four adversarial scenarios.
 
   /**
    * Simulates a node that returns after a year, with unseen results and with open tasks that its
@@ -348,25 +311,6 @@ public final class RetentionSchedule implements Tamper {
     }
     List.of(swarm.node(1), creator, runner).forEach(RetentionSchedule::heal);
     runWorkload(1);
-  }
-
-  /**
-   * Restores a node to an earlier release, which stores floors without applying them. New tasks
-   * must still reach it.
-   */
-  private void returnsAsOldRelease(VirtualNode van, List<List<Write>> image) {
-    runWorkload(4);
-    van.crash();
-    van.restore(image);
-    invariants.earlierReleaseNodes.add(van);
-    van.start();
-    runWorkload(2);
-    TaskId task = swarm.node(0).add(van, "noop").orElseThrow();
-    if (swarm.runUntil(() -> van.task(task).filter(TaskView::isSettled).isPresent(), 5 * MINUTE)
-        < 0) {
-      invariants.reportViolation("a new task does not reach %s, which has an earlier release", van);
-    }
-    upgrade(van);
   }
 
   private static Stream<Entry> entries(VirtualNode node) {
