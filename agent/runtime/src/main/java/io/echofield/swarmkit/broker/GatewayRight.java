@@ -2,8 +2,7 @@ package io.echofield.swarmkit.broker;
 
 /**
  * A CONNACK property by which the embedded broker allows a member to publish the health of nodes
- * that are not connected to it (K-15 in PROTOCOL.md). Brokers of earlier releases disconnect a
- * member that tries.
+ * that are not connected to it (K-15 in PROTOCOL.md). Members publish none without it.
  */
 public final class GatewayRight {
   /** Name of the user property in CONNACK; its value has no meaning. */

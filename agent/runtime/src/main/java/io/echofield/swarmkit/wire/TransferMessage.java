@@ -100,7 +100,7 @@ public record TransferMessage(
 
   /** How a part travels. */
   public enum Form {
-    /** As 0.3.0 reads it. */
+    /** For a request without {@code compression}, such as that of 0.3.0 for its upgrade. */
     RELEASED,
     /** With the faster cipher, if it is large. */
     PLAIN,

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The answer of {@code link.show}.
  *
- * @param limitsKnown false until the link has been up; earlier versions do not send it
+ * @param limitsKnown false until the link has been up
  */
 public record LinkDetails(
     LinkRow link,

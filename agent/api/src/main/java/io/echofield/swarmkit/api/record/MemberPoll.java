@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.NaturalOrder;
@@ -85,8 +84,8 @@ public final class MemberPoll {
   }
 
   /**
-   * Returns the {@link #membersWithoutAnswer} with the likely reason: {@code van-1 and van-2: no
-   * answer yet}. Empty if all have answered.
+   * Returns the {@link #membersWithoutAnswer} as a phrase: {@code van-1 and van-2: no answer yet}.
+   * Empty if all have answered.
    */
   public Optional<String> describeUnanswered() {
     List<Author> members = membersWithoutAnswer();
@@ -94,11 +93,7 @@ public final class MemberPoll {
       return Optional.empty();
     }
     List<String> names = members.stream().map(node::nameOf).sorted(NaturalOrder.NAMES).toList();
-    boolean mayBeTooOld =
-        members.stream().anyMatch(member -> new PeerAbilities(node, member).isFirstRelease());
-    return Optional.of(
-        MessageCatalog.joinNames(names)
-            + (mayBeTooOld ? ": unreachable, or running an earlier version" : ": no answer yet"));
+    return Optional.of(MessageCatalog.joinNames(names) + ": no answer yet");
   }
 
   /**

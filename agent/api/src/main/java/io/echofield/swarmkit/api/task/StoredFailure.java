@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Reason;
@@ -14,8 +13,6 @@ enum StoredFailure implements Reason.Code {
   FAILED_PARAMETER_MISSING,
   FAILED_PARAMETER_INVALID,
   FAILED_PARAMETER_UNKNOWN,
-  /** The machine does not know the parameter for the input of a command. */
-  FAILED_NO_INPUT,
   FAILED_TOO_LATE,
   FAILED_OPEN_SWARM,
   FAILED_STALE_EPOCH,
@@ -45,10 +42,7 @@ enum StoredFailure implements Reason.Code {
   static Reason classify(ActionName action, String storedText, boolean isExpired) {
     Reason kind = classify(storedText, isExpired);
     if (action.equals(RemoteCommands.ACTION)) {
-      if (FailureText.read(storedText)
-          .is(FailureText.Kind.PARAMETER_UNDECLARED, CommandInput.PARAMETER)) {
-        return FAILED_NO_INPUT.reason();
-      } else if (kind.is(FAILED_UNSUPPORTED)) {
+      if (kind.is(FAILED_UNSUPPORTED)) {
         return FAILED_NO_COMMANDS.reason();
       }
       return kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;

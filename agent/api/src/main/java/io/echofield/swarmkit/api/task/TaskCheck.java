@@ -9,11 +9,9 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.core.text.NaturalOrder;
@@ -132,21 +130,13 @@ public final class TaskCheck {
   private Result checkAgainstProfile(Command.AddTask task, Author target, boolean isStation) {
     String name = node.nameOf(target);
     if (RemoteCommands.isRemoteCommand(task.action(), task.spec().parameters())) {
-      if (new PeerAbilities(node, target).isFirstRelease()) {
-        return Result.invalid(
-            name + " has an earlier release, which runs no commands", "upgrade it first");
-      } else if (!offers(target, task.action())
+      if (!offers(target, task.action())
           && (target.equals(node.self())
               ? ownActions.complete()
               : node.profile(target).filter(reported -> !reported.partial()).isPresent())) {
         return Result.invalid(
             name + " does not accept commands",
             "on " + name + ", run sudo echofield config accept scripts");
-      } else if (CommandInput.isRequired(task.spec().parameters())
-          && !new PeerAbilities(node, target)
-              .acceptsParameter(task.action(), CommandInput.PARAMETER)
-              .orElse(true)) {
-        return Result.invalid(name + " has an earlier release without --stdin", "upgrade it first");
       }
     }
     if (target.equals(node.self())) {

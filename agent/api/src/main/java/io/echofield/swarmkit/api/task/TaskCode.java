@@ -10,7 +10,6 @@ public enum TaskCode implements Reason.Code {
   TASK_EXPIRED,
   TASK_CANCELLED,
   TASK_CANCELLING,
-  TASK_RUNS_ON,
   TASK_GIVEN_UP,
   TASK_DONE,
   TASK_ARRIVED,

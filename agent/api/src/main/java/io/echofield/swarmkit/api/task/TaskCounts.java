@@ -18,8 +18,7 @@ import java.util.Set;
  * @param givenUp the number of failed tasks that will not be retried
  * @param expired the number of open or claimed tasks that have expired; {@code blocked} is also a
  *     subset of those statuses
- * @param underWay the number of tasks that a node is running or will run; not sent by earlier
- *     releases
+ * @param underWay the number of tasks that a node is running or will run
  */
 public record TaskCounts(
     long open,

@@ -96,8 +96,7 @@ final class TaskListing {
   /** Reads the tasks of a page in small steps. */
   private ListPage<TaskRow> fromLedger(Arguments arguments, int limit) {
     TaskFilter filter = filter(arguments);
-    Optional<TaskSortKey> after =
-        arguments.optionalText("after").map(text -> client.query(node -> parseCursor(text, node)));
+    Optional<TaskSortKey> after = arguments.optionalText("after").map(TaskListing::parseCursor);
     ListPage<TaskSortKey> found =
         arguments
             .optionalText("search")
@@ -142,10 +141,8 @@ final class TaskListing {
     return identifiers;
   }
 
-  /** Parses a page cursor. Earlier releases used the key of the page's last task as the cursor. */
-  private static TaskSortKey parseCursor(String text, SwarmNode node) {
+  private static TaskSortKey parseCursor(String text) {
     return TaskSortKey.parse(text)
-        .or(() -> node.ledger().index().sortKey(new Lookup(node).task(text).id().key()))
         .orElseThrow(() -> new IllegalArgumentException("invalid page cursor \"" + text + "\""));
   }
 

@@ -116,11 +116,7 @@ final class TaskReasons {
     Optional<PeerView> peer =
         task.target().or(task::holder).flatMap(machine -> node.board().view(machine, nowMillis));
     if (Cancelling.isInProgress(task, node.roster(), nowMillis)) {
-      return withTaskFields(
-              task,
-              Cancelling.keepsRunning(node, task)
-                  ? TaskCode.TASK_RUNS_ON
-                  : TaskCode.TASK_CANCELLING)
+      return withTaskFields(task, TaskCode.TASK_CANCELLING)
           .with(
               "absent",
               peer.filter(view -> !view.state().isReachable()).map(PeerView::label).orElse(""));

@@ -50,7 +50,7 @@ record AlertCondition(
     return kind.isSameProblem(other)
         && switch (kind) {
           case CRITICAL -> subject.isEmpty() || Incident.readings(subject).contains(subject());
-          // Earlier releases use the individual task as the subject, not its group.
+          // Old incidents in the ledger have the individual task as the subject, not its group.
           case STUCK ->
               subject.equals(subject())
                   || (isGroupTask() && subject.startsWith(stalledTask.orElseThrow().task() + " "));

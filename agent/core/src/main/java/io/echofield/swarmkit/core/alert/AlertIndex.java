@@ -324,8 +324,8 @@ public final class AlertIndex {
    * Whether an incident records that a machine was deliberately shut down or forgotten after the
    * given time.
    *
-   * @param unplanned whether its last shutdown was unplanned. Earlier releases cannot detect that,
-   *     so only shutdown incidents, which they ignore, apply in this case
+   * @param unplanned whether its last shutdown was unplanned. Only shutdown incidents apply in this
+   *     case
    */
   boolean isShutDown(Author machine, long sinceMillis, boolean unplanned) {
     return incidents.values().stream()

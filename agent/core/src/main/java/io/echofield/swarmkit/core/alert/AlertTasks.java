@@ -78,14 +78,14 @@ public final class AlertTasks {
         PRESENCE, presenceParameters(machine, state.word(), untilMillis, session));
   }
 
-  /** Returns a machine's declaration. Earlier releases ignore its longest absence. */
+  /** Returns a machine's declaration. */
   public static Command availability(Author machine, Availability availability) {
     Announcement.State state =
         availability.intermittent() ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
     return availability(machine, state, availability);
   }
 
-  /** Returns what applies to a machine until it is heard. Earlier releases ignore it. */
+  /** Returns what applies to a machine until it is heard. */
   public static Command expectation(Author machine, Availability availability) {
     Announcement.State state =
         availability.intermittent()
@@ -119,10 +119,7 @@ public final class AlertTasks {
     return withReason(parameters, reason);
   }
 
-  /**
-   * Returns the record of an {@link Acknowledgement} with an extent. It has no end time, so earlier
-   * releases take it for a withdrawn one.
-   */
+  /** Returns the record of an {@link Acknowledgement} with an extent. It has no end time. */
   public static Command finalAcknowledgement(
       Author machine, String about, String extent, String reason) {
     return acknowledgement(

@@ -15,10 +15,7 @@ public enum Turn {
   /** The node is running a disruptive action or verifying its effect. */
   ACTS;
 
-  /**
-   * Name of the reading that carries the turn. Earlier releases show and forward it like any other
-   * reading.
-   */
+  /** Name of the reading that carries the turn. Nodes forward it like any other reading. */
   public static final String READING = "repair_turn";
 
   /** Returns the reading for a health report; none for {@link #NONE}. */

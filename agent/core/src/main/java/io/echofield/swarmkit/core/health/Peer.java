@@ -122,7 +122,7 @@ public record Peer(
 
   /**
    * Returns the tombstone of a forgotten node. It keeps the newest stamp, so that older beacons
-   * cannot re-add the node. Earlier releases show it as an unnamed node that was shut down.
+   * cannot re-add the node.
    */
   Peer tombstone() {
     return new Peer(
@@ -131,16 +131,6 @@ public record Peer(
 
   boolean isTombstone() {
     return equals(tombstone());
-  }
-
-  /** Whether the peer is known to run version 0.1.x (commit 3775dedd or earlier). */
-  public boolean runsFirstRelease() {
-    return version.startsWith("0.1.");
-  }
-
-  /** Whether the peer's release is known to send {@link HealthReport#confidential}. */
-  public boolean marksConfidential() {
-    return !version.isEmpty() && !runsFirstRelease() && !version.startsWith("0.2.");
   }
 
   /** Returns how far the peer's clock seems to be behind. Call only if it has a report. */

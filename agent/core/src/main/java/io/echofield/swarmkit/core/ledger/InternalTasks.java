@@ -19,10 +19,7 @@ public final class InternalTasks {
   /** Action of the continuation records of a group that does not fit into one entry. */
   public static final ActionName GROUP_PART = new ActionName("swarm-group-part");
 
-  /**
-   * The action of typed records (Z-1). Version 0.1.0 (3775dedd) treats such a task as part of
-   * incomplete shared settings, so it hides the task and never prunes it.
-   */
+  /** The action of typed records (Z-1). They share it with the parts of shared settings. */
   public static final ActionName RECORD = SettingsTasks.PART;
 
   /** Name of the parameter that holds a record's type. Only the record's first task has it. */

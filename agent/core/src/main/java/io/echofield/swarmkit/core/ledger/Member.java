@@ -17,7 +17,7 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
 
   /**
    * Returns whether this member is an operator that holds the authority key (K-19). This is encoded
-   * in the order of the capabilities, because earlier releases reject unknown capabilities.
+   * in the order of the capabilities, because nodes reject unknown capabilities.
    */
   public boolean hasAuthority() {
     return hasCapability(Capability.OPERATOR) && capabilities.getLast() == Capability.OPERATOR;

@@ -34,7 +34,7 @@ public final class RemovalCut {
    * Returns revocations that keep all of the member's entries, including those that arrive later.
    */
   public static List<Revoke> openEnded(Ledger ledger, Author member) {
-    // Earlier releases need a head for each log.
+    // The first head covers all logs, but an authority with 0.4.0 would add the others itself.
     List<Head> heads = new ArrayList<>(List.of(openEnded(0)));
     LogState.of(member, ledger.logs()).forEach(log -> heads.add(openEnded(log.log().epoch())));
     return withExtraHeads(new Revoke(member, ledger.headsOf(member)), heads);
@@ -50,25 +50,6 @@ public final class RemovalCut {
    */
   static boolean coversAllLogs(Head head) {
     return head.equals(openEnded(0));
-  }
-
-  /**
-   * Returns revocations for the logs of lost members that the roster does not list yet. Earlier
-   * releases need them.
-   */
-  public static List<Revoke> forUnlistedLogs(Ledger ledger, RosterState roster) {
-    List<Revoke> revokes = new ArrayList<>();
-    for (Author member : roster.revoked().keySet()) {
-      if (roster.lostMember(member).isPresent()) {
-        for (LogState log : LogState.of(member, ledger.logs())) {
-          Head head = openEnded(log.log().epoch());
-          if (!roster.revoked().get(member).contains(head)) {
-            revokes.add(new Revoke(member, List.of(head)));
-          }
-        }
-      }
-    }
-    return revokes;
   }
 
   /** Whether a revocation head keeps all entries of its log accepted. */

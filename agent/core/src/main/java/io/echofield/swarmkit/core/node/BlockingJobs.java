@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds running scripts and the work that they block. Reads only the ledger and health reports, so
- * all nodes get the same result, even for machines with earlier releases. The task list must be up
- * to date. Create one instance per query, on the driver thread.
+ * all nodes get the same result. The task list must be up to date. Create one instance per query,
+ * on the driver thread.
  */
 public final class BlockingJobs {
   /** How long a job may block other work before that is reported as a problem. */

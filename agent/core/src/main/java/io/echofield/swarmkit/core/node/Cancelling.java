@@ -36,11 +36,4 @@ public final class Cancelling {
         && task.holder().filter(key -> roster.revoked().containsKey(key)).isEmpty()
         && nowMillis - task.updated().wallMillis() < DURATION_MILLIS_MAX;
   }
-
-  /** Whether a task's node is known to run a release that does not stop cancelled scripts. */
-  public static boolean keepsRunning(SwarmNode node, TaskView task) {
-    return task.holder()
-        .filter(holder -> new PeerAbilities(node, holder).isFirstRelease())
-        .isPresent();
-  }
 }

@@ -164,7 +164,7 @@ final class MessageHandler {
         if (!gateway.isRadio(event.link())) {
           reporter.onBeacon(sender, beacon.health(), live);
         }
-        gateway.onBeacon(event.link(), sender);
+        gateway.onReport(sender);
         relayedNodes.onBeacon(event.link(), sender, beacon, live, node.now);
         beacon.relayedReports().forEach(other -> onRelayedReport(sender, beacon, other));
         boolean equal = link.onBeacon(sender, beacon, live, node.now.monoMillis());

@@ -6,9 +6,9 @@ import io.echofield.swarmkit.core.id.Author;
 import java.util.Optional;
 
 /**
- * The features that a machine's release supports, according to its beacons. Beacons may be outdated
- * or missing, so use a {@code MemberPoll} before any step that would lock out an earlier release.
- * Confined to the driver thread.
+ * A machine's version and actions, according to its beacons. Beacons may be outdated or missing, so
+ * use a {@code MemberPoll} before any step that would lock out a member. Confined to the driver
+ * thread.
  */
 public final class PeerAbilities {
   private final SwarmNode node;
@@ -27,15 +27,6 @@ public final class PeerAbilities {
   }
 
   /**
-   * Whether the machine is known to run release 3775dedd or earlier. Those releases do not stop a
-   * cancelled script, ignore {@code parallel}, may store two puts to one path in either order, and
-   * refuse the orders of a lost operator.
-   */
-  public boolean isFirstRelease() {
-    return node.board().peer(machine).filter(Peer::runsFirstRelease).isPresent();
-  }
-
-  /**
    * Whether an action on the machine accepts a parameter; empty if the machine is not known to have
    * the action.
    */
@@ -46,10 +37,5 @@ public final class PeerAbilities {
         .findFirst()
         .map(one ->
             one.parameters().stream().anyMatch(declared -> declared.name().equals(parameter)));
-  }
-
-  /** Whether a version may take files from a van or USB drive; true if it is unknown. */
-  public static boolean mayTakeCarriedFiles(String version) {
-    return !version.startsWith("0.1.") && !version.startsWith("0.2.");
   }
 }

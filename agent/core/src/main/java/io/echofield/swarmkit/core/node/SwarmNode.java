@@ -378,17 +378,6 @@ public final class SwarmNode {
     return node.proofs.verifiedChain(log, seq);
   }
 
-  /** Returns the reachable members whose beacons do not advertise support for pruning floors. */
-  public List<Author> membersWithoutFloor() {
-    return node.engine.claimLinks().stream()
-        .flatMap(link ->
-            node.engine.reachability().reachablePeers(link.name(), node.now.monoMillis()).stream()
-                .filter(peer -> !link.peers().has(peer, Message.Beacon.Trait.FOLLOWS_FLOOR)))
-        .filter(node.ledger::mayWrite)
-        .distinct()
-        .toList();
-  }
-
   public SwarmHash hash() {
     return node.parts.hash();
   }

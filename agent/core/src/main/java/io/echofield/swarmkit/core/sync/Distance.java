@@ -6,7 +6,7 @@ package io.echofield.swarmkit.core.sync;
  * @param delayMillis longest time that an entry is expected to need, in one direction
  */
 public record Distance(Reach reach, long delayMillis) implements Comparable<Distance> {
-  /** The distance of a node whose report was relayed by an earlier release. */
+  /** The distance of a node whose relayed report names none. */
   public static final Distance UNKNOWN = new Distance(Reach.REMOTE, 0);
 
   /** Upper limit for delays, so that a wrong report cannot block a task for ever. */

@@ -156,8 +156,7 @@ public sealed interface Message {
     }
 
     /**
-     * How a node uses a link; {@link #NONE} in earlier releases. On a radio link, only the traits
-     * are sent.
+     * How a node uses a link. On a radio link, only the traits are sent.
      *
      * @param nextBeaconSeconds the maximum time until the sender's next beacon; 0 if unspecified
      */
@@ -185,7 +184,7 @@ public sealed interface Message {
       FORWARDS_BACKLOG(4),
       /** The sender sends receipts for claims even in a large group. */
       ANSWERS_CLAIMS(8),
-      /** The sender knows of a floor. Earlier releases never set this flag. */
+      /** The sender knows of a floor. Without this flag, 0.4.0 reports the sender as a problem. */
       FOLLOWS_FLOOR(16),
       /** The sender's link is on a slow line. */
       SLOW_LINE(32),

@@ -4,7 +4,7 @@ import java.util.Comparator;
 
 /**
  * Sorts names for display: van-2 before van-10. Do not use it for an order that is stored, or that
- * nodes must agree on, because earlier releases sort by characters.
+ * nodes must agree on, because those are by characters.
  */
 public final class NaturalOrder {
   /** Compares names in natural order. Only equal strings compare as equal. */

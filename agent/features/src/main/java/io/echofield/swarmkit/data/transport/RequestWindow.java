@@ -18,7 +18,7 @@ final class RequestWindow {
   private static final int BYTES_MIN = 2_048;
   private static final int INITIAL_BYTES = 8_192;
 
-  /** With its last request, it stays below the 2 MiB that a broker of 0.3.0 queues for a client. */
+  /** It stays below the 2 MiB that a broker of 0.3.0 queues, so an upgrade can pass through one. */
   private static final int BYTES_MAX = 7 << 18;
 
   /**

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
@@ -51,12 +50,6 @@ final class CarriedMachines {
     return isCarried ? Contact.CARRIED : contact;
   }
 
-  /** Whether a carried machine can be expected to get its input without a link. */
-  static boolean takesCarriedInput(SwarmNode node, Author machine) {
-    return PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(node, machine).version())
-        || hasOutdatedReport(node, machine);
-  }
-
   /**
    * Whether a machine has been heard from since the roll expired. Until then, it may have run its
    * task in time.
@@ -72,7 +65,6 @@ final class CarriedMachines {
    */
   private boolean mayNeedCarrier(SwarmNode node, Author machine) {
     return hook.inputName().isPresent()
-        && takesCarriedInput(node, machine)
         && (node.board().peer(machine).isEmpty()
             || plan.machines().size() - plan.reachableCount() <= plan.batch());
   }

@@ -339,13 +339,13 @@ final class GroupCreation {
       throw new CallRefusal(
           Exit.DENIED,
           names + " cannot confirm a reboot, so nothing was added",
-          "update EchoField there, or reboot each with --on NODE; " + exclusionAdvice(unable));
+          "reboot each with --on NODE; " + exclusionAdvice(unable));
     }
   }
 
   /**
-   * Whether a machine may be able to confirm a reboot. One behind a gateway has no profile here and
-   * is assumed to; if its release is too old, it refuses the task.
+   * Whether a machine may be able to confirm a reboot. A configured action of that name cannot. A
+   * machine without a profile is assumed to, unless only its entries arrive.
    */
   private static boolean canConfirmReboot(SwarmNode node, Author machine, long nowMillis) {
     return new PeerAbilities(node, machine)

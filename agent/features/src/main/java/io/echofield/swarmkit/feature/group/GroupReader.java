@@ -295,8 +295,7 @@ final class GroupReader {
     boolean isUnderWay = isCarried && notes.task(index).isPresent();
     if (plan.isExpired() && (!isUnderWay || carried.hasNewsSinceExpiry(node, machine))) {
       return State.EXPIRED;
-    } else if (pendingPackage(node, index).isPresent()
-        && !(isCarried && CarriedMachines.takesCarriedInput(node, machine))) {
+    } else if (pendingPackage(node, index).isPresent() && !isCarried) {
       return State.RECEIVING;
     } else if (plan.after().isEmpty()) {
       return State.WAITING;

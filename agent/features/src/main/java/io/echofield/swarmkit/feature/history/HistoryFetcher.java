@@ -54,10 +54,6 @@ final class HistoryFetcher {
    */
   private static final int DAILY_ANSWERS_MAX = 16;
 
-  /** No request for ten-minute summaries reaches back this far. */
-  private static final long BEYOND_RETENTION_MILLIS =
-      HistoryExchange.RETENTION_MILLIS + TimeUnit.DAYS.toMillis(1);
-
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   // Set at construction.
@@ -158,30 +154,20 @@ final class HistoryFetcher {
         finish(peer, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
       }
       return;
+    } else if (mine && resolution == Resolution.HOUR && reply.summarySeconds() == 0) {
+      finish(peer, HistoryGap.EARLIER_RELEASE, true);
+      return;
     }
     HistoryCopy copy = copies.apply(peer);
     HistorySlice excerpt =
         new HistorySlice(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
-    // Release 0.3.0 answers every request with ten-minute summaries.
-    boolean isTooFine = resolution == Resolution.HOUR && reply.summarySeconds() == 0;
-    if ((isTooFine ? !mine : Resolution.of(reply) != resolution)
+    if (Resolution.of(reply) != resolution
         || copy.missing(resolution, fetch.period).stream().noneMatch(excerpt.window()::overlaps)
         || !excerpt.isValid()) {
       return;
     }
     try {
-      if (isTooFine && reply.fromMillis() < nowMillis - BEYOND_RETENTION_MILLIS) {
-        // It has older summaries than it sends, so their time must stay missing until it is
-        // updated.
-        List<Sample> sent = excerpt.samples();
-        if (sent.isEmpty()) {
-          finish(peer, HistoryGap.EARLIER_RELEASE, true);
-          return;
-        }
-        long from = sent.get(0).fromMillis() / 1_000 * 1_000;
-        excerpt = new HistorySlice(new Window(from, reply.untilMillis()), reply.summaries());
-      }
-      copy.add(resolution, isTooFine ? excerpt.inHours() : excerpt);
+      copy.add(resolution, excerpt);
       copy.storeScales(reply.scales());
     } catch (IOException e) {
       LOG.info("health-history=not-kept of={} reason=\"{}\"", peer, e.toString());

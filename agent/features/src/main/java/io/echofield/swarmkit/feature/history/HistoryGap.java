@@ -5,12 +5,9 @@ import java.util.Locale;
 /** The reason why part of a peer's history is missing on this node. */
 public enum HistoryGap {
   ASKING("It is being fetched from NODE. Try again in a moment."),
-  NO_ANSWER(
-      "NODE is reachable, but does not answer. Its link may be slow, or lose messages."
-          + " Earlier versions neither send nor forward history. Update NODE and any gateway"
-          + " on the way, or view the history there."),
+  NO_ANSWER("NODE is reachable, but does not answer. Its link may be slow, or lose messages."),
   EARLIER_RELEASE(
-      "NODE runs an earlier release, which sends only about 14 days. Update it, or view the history there."),
+      "NODE runs an earlier release, which sends no hourly summaries. Upgrade it, or ask for at most 14 days."),
   METERED("The route to NODE uses a metered link."),
   RADIO("NODE is reachable only by radio, which never carries a history. It needs another link."),
   UNREACHABLE("NODE is not reachable. Try again when it is back."),

@@ -159,23 +159,6 @@ record HistorySlice(Window window, Bytes summaries) {
     found.subList(0, Math.max(0, found.size() - countMax)).clear();
   }
 
-  /** Returns this slice of ten-minute summaries with hourly ones. */
-  HistorySlice inHours() throws IOException {
-    List<Sample> hours = new ArrayList<>();
-    for (Sample next : samples()) {
-      Sample last = hours.isEmpty() ? null : hours.getLast();
-      if (last != null
-          && last.run() == next.run()
-          && last.fromMillis() / HOUR_MILLIS == next.fromMillis() / HOUR_MILLIS
-          && isValid(last.merge(next), new HashSet<>())) {
-        hours.set(hours.size() - 1, last.merge(next));
-      } else {
-        hours.add(next);
-      }
-    }
-    return of(window, hours);
-  }
-
   /**
    * Returns the summaries, oldest first.
    *

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.retention;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -14,13 +13,9 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -39,12 +34,6 @@ final class FloorService implements AutoCloseable {
   private static final long INDEX_WAIT_MILLIS = 5_000;
   private static final long RETRY_DELAY_MILLIS = 60_000;
 
-  /**
-   * Time after which a member that does not follow the floor is reported. A returning member
-   * receives a floor's head much sooner.
-   */
-  private static final Duration FLOOR_GRACE_PERIOD = Duration.ofMinutes(10);
-
   // Set at construction.
   private final FeatureContext node;
   private final NodeClient client;
@@ -59,9 +48,6 @@ final class FloorService implements AutoCloseable {
   private long pausedUntilNanos = System.nanoTime();
 
   private volatile Optional<Reason> problem = Optional.empty();
-
-  /** The {@link System#nanoTime} since which each member has not reported following the floor. */
-  private final Map<Author, Long> laggingSinceByMember = new ConcurrentSkipListMap<>();
 
   FloorService(
       FeatureContext node, NodeClient client, RetentionPort port, Groups groups, Archive archive) {
@@ -86,7 +72,6 @@ final class FloorService implements AutoCloseable {
       return;
     }
     answerPoll();
-    watchMembers();
     writer =
         writer.or(() -> port.authority().map(key -> new FloorWriter(new Base(), key, archive)));
     if (System.nanoTime() - pausedUntilNanos < 0) {
@@ -151,28 +136,8 @@ final class FloorService implements AutoCloseable {
     }
   }
 
-  private void watchMembers() {
-    List<Author> now =
-        client.query(core ->
-            core.ledger().floor().exists() ? core.membersWithoutFloor() : List.<Author>of());
-    laggingSinceByMember.keySet().retainAll(now);
-    now.forEach(member -> laggingSinceByMember.putIfAbsent(member, System.nanoTime()));
-  }
-
   List<Reason> problems() {
-    List<Reason> problems = new ArrayList<>(problem.stream().toList());
-    if (!laggingSinceByMember.isEmpty()) {
-      watchMembers();
-    }
-    laggingSinceByMember.forEach((member, since) -> {
-      if (System.nanoTime() - since > FLOOR_GRACE_PERIOD.toNanos()) {
-        problems.add(
-            RetentionProblem.FLOOR_IGNORED
-                .reason()
-                .with("node", client.<String>query(core -> core.nameOf(member))));
-      }
-    });
-    return problems;
+    return problem.stream().toList();
   }
 
   @Override

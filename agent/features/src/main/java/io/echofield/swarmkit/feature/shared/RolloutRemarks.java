@@ -18,8 +18,8 @@ public final class RolloutRemarks {
   public static final String REPAIRS = "accepted repairs run";
 
   /**
-   * Marker that starts the detail if the settings have scripts or schedules, which earlier releases
-   * never see.
+   * Marker that starts the detail if the settings have scripts or schedules. Without it, 0.4.0
+   * reports that the machine lacks them.
    */
   private static final String READ_ALL_MARKER = "scripts and schedules read";
 

@@ -3,13 +3,11 @@ package io.echofield.swarmkit.feature.shared;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.record.MemberAnswer;
-import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
@@ -24,11 +22,6 @@ import java.util.stream.Stream;
 
 /** Lists the shared settings and their status on each machine. */
 final class SharedReport {
-  /**
-   * Time after which a machine that has the settings but has not answered is assumed to be too old.
-   * It normally answers within seconds, but a slow link may delay that.
-   */
-  private static final long ANSWER_TIMEOUT_MILLIS = 60_000;
 
   private final SwarmNode node;
   private final boolean live;
@@ -152,20 +145,17 @@ final class SharedReport {
             .filter(one ->
                 hasLabel(node, one, share.label())
                     || (node.profile(one.author()).isEmpty() && answers.containsKey(one.author())))
-            .map(one ->
-                machineRow(one, share, content, Optional.ofNullable(answers.get(one.author()))))
+            .map(one -> machineRow(one, content, Optional.ofNullable(answers.get(one.author()))))
             .toList());
     return row;
   }
 
   private Map<String, Object> machineRow(
-      Member member, Rollout share, SharedContent content, Optional<MemberAnswer> answer) {
+      Member member, SharedContent content, Optional<MemberAnswer> answer) {
 
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
-        answer
-            .map(one -> one.state().word())
-            .orElseGet(() -> stateWithoutAnswer(view, member, share));
+        answer.map(one -> one.state().word()).orElseGet(() -> stateWithoutAnswer(view, member));
     Row row = new Row();
     if (answer.isPresent()) {
       answeredRowsByYaml
@@ -175,40 +165,18 @@ final class SharedReport {
     return row.with("node", member.name().text())
         .with("state", state)
         .with("detail", answer.map(RolloutRemarks::displayText).orElse(""))
-        .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(RolloutRemarks::runsRepairs).isPresent())
         .with("mode", node.profile(member.author()).map(NodeProfile::remediation).orElse(""))
         .with("needs", node.profile(member.author()).orElse(NodeProfile.BLANK).needs())
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 
-  /** Whether a machine has applied the text without seeing its scripts and schedules. */
-  private static boolean isOutdated(MemberAnswer answer, Rollout share) {
-    return share.newerLines().isPresent()
-        && answer.state() == MemberAnswer.State.APPLIED
-        && !RolloutRemarks.hasReadAll(answer);
-  }
-
   /** Returns why a machine has not answered. */
-  private String stateWithoutAnswer(Optional<PeerView> view, Member member, Rollout share) {
-    if (member.author().equals(node.self())) {
-      return live ? "sent" : "away";
-    } else if (view.filter(peer -> peer.state().isReachable()).isEmpty()) {
-      return "away";
-    }
-    // No release advertises support for shared settings, so infer it from whether the machine
-    // answers.
-    Optional<HealthReport> report = view.flatMap(PeerView::peer).flatMap(Peer::report);
-    boolean hasSettings =
-        report.map(HealthReport::ledgerPrefix).equals(node.report().map(HealthReport::ledgerPrefix))
-            || node.ledger().reader().live(share.key()).stream()
-                .filter(stored -> stored.entry().body() instanceof Body.Create)
-                .allMatch(stored -> node.hasConfirmed(member.author(), stored));
-    long startedMillis =
-        report
-            .map(last -> last.time().wallMillis() - last.uptimeSeconds() * 1_000)
-            .orElse(nowMillis);
-    long waitedMillis = nowMillis - Math.max(startedMillis, share.time().wallMillis());
-    return hasSettings && waitedMillis > ANSWER_TIMEOUT_MILLIS ? "old-version" : "sent";
+  private String stateWithoutAnswer(Optional<PeerView> view, Member member) {
+    boolean isReachable =
+        member.author().equals(node.self())
+            ? live
+            : view.filter(peer -> peer.state().isReachable()).isPresent();
+    return isReachable ? "sent" : "away";
   }
 }

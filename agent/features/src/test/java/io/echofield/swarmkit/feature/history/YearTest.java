@@ -107,15 +107,6 @@ class YearTest {
   }
 
   @Test
-  @Shows("P-9")
-  void tenMinuteSummariesOfAnEarlierReleaseBecomeHours() throws IOException {
-    measure(3 * HOUR + CYCLE, 1);
-    HistorySlice sent = HistorySlice.of(history, Resolution.TEN_MINUTES, year(), now, now, 16_384);
-    assertThat(sent.inHours())
-        .isEqualTo(HistorySlice.of(history, Resolution.HOUR, year(), now, now, 16_384));
-  }
-
-  @Test
   @Shows("N-13")
   void aDriveBringsAValueOfTwoMonthsAgo() throws IOException {
     measure(60 * DAY, 1);

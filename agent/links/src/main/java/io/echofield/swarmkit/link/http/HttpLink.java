@@ -147,8 +147,7 @@ public final class HttpLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>The frame's writer field carries the recipient. Hubs of earlier releases drop it, like any
-   * feed frame.
+   * <p>The frame's writer field carries the recipient.
    */
   @Override
   public boolean offerPacket(NodeId to, Bytes packet) {

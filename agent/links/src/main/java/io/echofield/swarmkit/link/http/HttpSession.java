@@ -39,12 +39,6 @@ final class HttpSession {
    */
   static final int WAIT_SECONDS_MAX = 25;
 
-  /**
-   * Maximum duration of a long poll at a hub of an earlier release, which does not support metered
-   * callers.
-   */
-  private static final int LEGACY_WAIT_SECONDS = 60;
-
   /** Timeout for the final call that closes the session. */
   static final long LEAVE_MILLIS_MAX = 500;
 
@@ -107,8 +101,8 @@ final class HttpSession {
   private long failingSinceMillis;
   private HttpFault fault;
 
-  /** Whether the hub supports filtered feeds for metered callers. */
-  private boolean hubSupportsFeeds;
+  /** Whether the hub has accepted this caller as a metered one, which gets a filtered feed. */
+  private boolean getsFeed;
 
   /** The subscription that the last long poll requested. */
   private Optional<Listening> requestedSubscription = Optional.empty();
@@ -196,12 +190,12 @@ final class HttpSession {
     } else {
       link.calls.adaptDialTimeout(firstMillis);
     }
-    hubSupportsFeeds = answer.length > HttpWire.SESSION_BYTES;
-    if (hubSupportsFeeds) {
+    getsFeed = answer.length > HttpWire.SESSION_BYTES;
+    if (getsFeed) {
       link.calls.enableHeaderCalls();
       pollTimeout.setHubLimits(Byte.toUnsignedInt(answer[HttpWire.SESSION_BYTES]), true);
     } else {
-      pollTimeout.setHubLimits(isMetered() ? LEGACY_WAIT_SECONDS : WAIT_SECONDS_MAX, false);
+      pollTimeout.setHubLimits(WAIT_SECONDS_MAX, false);
     }
     id = Bytes.copyOf(answer, 0, Math.min(answer.length, HttpWire.SESSION_BYTES));
   }
@@ -314,7 +308,7 @@ final class HttpSession {
     boolean mayPoll = room && !link.thread.isStopping();
     if (poll == null && mayPoll) {
       startLongPoll(now);
-    } else if (mayPoll && hubSupportsFeeds && push == null && shouldReplacePoll(now)) {
+    } else if (mayPoll && getsFeed && push == null && shouldReplacePoll(now)) {
       Exchange earlier = poll;
       startLongPoll(now);
       push = earlier.replacedBy(poll);

@@ -278,8 +278,8 @@ public final class MqttLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>Publishes on the swarm's own broker only if that broker announced the permission, because
-   * brokers of earlier releases close the connection. Publishes nothing on a metered link.
+   * <p>Publishes on the swarm's own broker only if that broker announced the permission, because it
+   * might otherwise close the connection. Publishes nothing on a metered link.
    */
   @Override
   public void show(NodeId other, Bytes json) {

@@ -23,7 +23,7 @@ class LongPollTimeoutTest {
     waits.recordSuccess(240_000);
     expect(240, 54);
 
-    waits.setHubLimits(60, false); // an older hub
+    waits.setHubLimits(60, false); // a caller that is not metered
     expect(54, 0);
     waits.setHubLimits(240, true);
     expect(240, 54);

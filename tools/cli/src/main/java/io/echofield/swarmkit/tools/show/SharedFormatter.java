@@ -211,9 +211,7 @@ public final class SharedFormatter {
     // Group machines with the same status on one line.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {
-      groups
-          .computeIfAbsent(nodeStatus(node, settings), any -> new ArrayList<>())
-          .add(node.text("node"));
+      groups.computeIfAbsent(nodeStatus(node), any -> new ArrayList<>()).add(node.text("node"));
     }
     groups.forEach((status, names) -> lines.addIndented(String.join(", ", names) + ": " + status));
     List<String> passive =
@@ -235,27 +233,13 @@ public final class SharedFormatter {
     return lines.fit(colours);
   }
 
-  /** Describes the parts of the settings that an earlier release does not support. */
-  private static String unsupportedParts(AnswerFields settings) {
-    List<String> all = new ArrayList<>();
-    settings.doc("scripts").fields().keySet().forEach(name -> all.add("the script " + name));
-    if (settings.number("schedules") > 0) {
-      all.add("the schedules");
-    }
-    return all.isEmpty() ? "" : "lacks " + String.join(", ", all) + ": update echofield there";
-  }
-
-  private static String nodeStatus(AnswerFields node, AnswerFields settings) {
-    String detail =
-        Lines.joinNonEmpty(
-            "; ", node.flag("outdated") ? unsupportedParts(settings) : "", node.text("detail"));
+  private static String nodeStatus(AnswerFields node) {
+    String detail = node.text("detail");
     return switch (node.text("state")) {
       case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
       case "refused" -> "refused, the earlier settings stay; " + detail;
       case "waiting" -> "not yet; " + detail;
       case "away" -> "away; applies when it returns";
-      case "old-version" ->
-          "received, but no answer; update echofield there, it is probably too old";
       default -> "no answer yet";
     };
   }

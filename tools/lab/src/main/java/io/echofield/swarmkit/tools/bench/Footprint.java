@@ -129,9 +129,8 @@ final class Footprint implements Benchmark {
       // restored backup.
       List<Meter> vanDisk = diskMeters(own.resolve(VANS.get(0)));
       List<Meter> baseDisk = diskMeters(own.resolve(TutorialSwarm.BASE));
-      // The tutorial's "manage" includes both, but 0.2.0 does not know "carry".
-      List<String> consent =
-          build.side().equals(Trial.OURS) ? List.of("nearby", "carry") : List.of("nearby");
+      // The tutorial's "manage" includes both.
+      List<String> consent = List.of("nearby", "carry");
       TutorialSwarm swarm = TutorialSwarm.create(own, build, VANS, consent);
       List<Meter> brokerDisk = diskMeters(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
       FieldNode base = register(swarm.startBase());

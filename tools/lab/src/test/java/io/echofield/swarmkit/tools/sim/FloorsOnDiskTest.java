@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LogState;
@@ -13,10 +15,15 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Frame;
+import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.retention.FloorWriter;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.lab.RandomWrites;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.store.Progress;
@@ -33,6 +40,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -206,6 +214,31 @@ final class FloorsOnDiskTest {
     assertThat(base.link(swarm.cell(0)).pending())
         .isEqualTo(base.store().reader().arrivals(0, Integer.MAX_VALUE).size())
         .isLessThan(5L * KEEP);
+  }
+
+  /** Without the flag, 0.4.0 reports a problem. Without the interval, it sends more beacons. */
+  @Test
+  void beaconsAnnounceTheFloorAndTheirInterval() throws Exception {
+    forget();
+    List<Message.Beacon.LinkUsage> announced = new ArrayList<>();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void onSend(
+              VirtualNode node, VirtualCell to, Channel channel, int slot, Bytes frame) {
+            if (swarm.decode(frame) instanceof Decoded.Accepted<Frame> read
+                && read.value().message() instanceof Message.Beacon beacon) {
+              announced.add(beacon.linkUsage());
+            }
+          }
+        });
+
+    swarm.run(120_000);
+
+    assertThat(announced)
+        .isNotEmpty()
+        .allMatch(usage -> usage.has(Message.Beacon.Trait.FOLLOWS_FLOOR))
+        .allMatch(usage -> usage.nextBeaconSeconds() > 0);
   }
 
   private void write(FloorWriter writer) throws IOException {

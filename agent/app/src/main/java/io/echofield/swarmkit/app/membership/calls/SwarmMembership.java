@@ -136,10 +136,7 @@ public final class SwarmMembership {
             : List.<TaskView>of()) {
       boolean refused =
           node.roster().lostMember(removedMember.author()).isEmpty()
-              || TransferKind.of(task).isPresent()
-              || task.target()
-                  .filter(target -> new PeerAbilities(node, target).isFirstRelease())
-                  .isPresent();
+              || TransferKind.of(task).isPresent();
       rows.add(
           new PendingOrder(
               task.id().toString(),

@@ -3,9 +3,7 @@ package io.echofield.swarmkit.app.membership.roster;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
-import io.echofield.swarmkit.core.ledger.Body.RosterItem.Revoke;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.RemovalCut;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -14,7 +12,6 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.security.KeyException;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -22,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repairs roster changes that an authority made with an incomplete ledger. Rotates the key until
- * exactly the members have it (K-21), and accepts newly found logs of a lost member (K-20). Does
- * nothing without the authority key. Confined to the driver thread.
+ * exactly the members have it (K-21). Does nothing without the authority key. Confined to the
+ * driver thread.
  */
 public final class RosterMender implements AfterCommitHook {
   /** Minimum delay before a repair, so that the rest of a roster can arrive. */
@@ -52,7 +49,6 @@ public final class RosterMender implements AfterCommitHook {
   // Mutable state, not persisted.
   private Optional<RosterComposer> composer = Optional.empty();
   private int lastRevision;
-  private int lastLogCount;
   private long dueMono = NEVER;
   private long lastRepairMono;
   private int repairs;
@@ -75,19 +71,17 @@ public final class RosterMender implements AfterCommitHook {
       return NEVER;
     }
     long mono = now.monoMillis();
-    if (roster.revision() != lastRevision || node.ledger().logs().size() != lastLogCount) {
+    if (roster.revision() != lastRevision) {
       lastRevision = roster.revision();
-      lastLogCount = node.ledger().logs().size();
       repairs = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : repairs;
       long jitterMillis = Backoff.delayMillis(repairs + 1, 2 * DELAY_MILLIS_MIN, JITTER_MILLIS_MAX);
       dueMono = mono + DELAY_MILLIS_MIN + random.nextLong(jitterMillis);
     } else if (mono >= dueMono) {
       dueMono = NEVER;
-      List<Revoke> missingRevokes = RemovalCut.forUnlistedLogs(node.ledger(), roster);
-      if (!missingRevokes.isEmpty() || !roster.keyHolders(node.ledger().reader()).consistent()) {
+      if (!roster.keyHolders(node.ledger().reader()).consistent()) {
         lastRepairMono = mono;
         repairs++;
-        write(RosterChange.remove(missingRevokes), port, node, now);
+        write(RosterChange.rotate(), port, node, now);
       }
     }
     return dueMono;

@@ -108,7 +108,7 @@ final class ClaimSettling {
       if (hasReceived(peer, claim)) {
         hasAnyReceipt |= fast.isPresent();
       } else if (fast.isEmpty()) {
-        // Earlier releases treat a slow line as a metered link, and do not wait long enough.
+        // A peer that has not yet noticed that the line is slow does not wait long enough.
         boolean awaited =
             precedes.test(peer)
                 || (distances.slowLineTo(peer).isPresent() && !candidates.isAtCreatorSite(task))

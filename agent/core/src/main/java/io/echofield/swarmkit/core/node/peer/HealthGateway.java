@@ -103,18 +103,10 @@ public final class HealthGateway {
     return radios.contains(link);
   }
 
-  /** Handles a peer's beacon. Call after updating the health board. */
-  public void onBeacon(LinkName link, Author sender) {
-    node.board
-        .peer(sender)
-        .flatMap(this::name)
-        .ifPresent(name -> {
-          topics(link).ifPresent(topics -> topics.onBeacon(name));
-          onReport(name);
-        });
-  }
-
-  /** Handles a report that a member relayed. Call after updating the health board. */
+  /**
+   * Handles a peer's beacon, or a report that a member relayed. Call after updating the health
+   * board.
+   */
   public void onReport(Author peer) {
     node.board.peer(peer).flatMap(this::name).ifPresent(this::onReport);
   }
@@ -167,9 +159,9 @@ public final class HealthGateway {
   private void update(LinkName link, HealthTopic topic, NodeId name, PeerView view) {
     long nowMono = node.now.monoMillis();
     HealthTopics topics = topicsByLink.get(link);
-    if (isConfidential(name, view, topics)) {
+    if (view.report().filter(HealthReport::confidential).isPresent()) {
       topic.cancel();
-      if (topic.current().flatMap(HealthDocument::via).isPresent() && isMarkedConfidential(view)) {
+      if (topic.current().flatMap(HealthDocument::via).isPresent()) {
         topics.onCleared(name, nowMono);
         node.out.send(new Send.OfClearedHealth(link, name));
       }
@@ -273,8 +265,6 @@ public final class HealthGateway {
     return view.via()
         .flatMap(via -> node.board.viewIfReachable(via, node.now.wallMillis()))
         .filter(relay -> isReachableOn(link, relay) && !isMetered(link, relay))
-        .flatMap(PeerView::peer)
-        .filter(Peer::marksConfidential)
         .isPresent();
   }
 
@@ -292,25 +282,6 @@ public final class HealthGateway {
     return writer
         .filter(view -> view.state().isReachable() && isReachableOn(link, view))
         .isPresent();
-  }
-
-  /**
-   * Whether a peer has set {@code documents: false}. Earlier releases neither send nor relay that
-   * mark; with them, a beacon without a document on a broker is the only sign.
-   */
-  private boolean isConfidential(NodeId name, PeerView view, HealthTopics linkTopics) {
-    boolean certain =
-        view.peer().orElseThrow().marksConfidential()
-            && view.via().flatMap(node.board::peer).map(Peer::marksConfidential).orElse(true);
-    return isMarkedConfidential(view)
-        || (!certain
-            && topicsByLink.values().stream()
-                .anyMatch(link ->
-                    link.withholdsDocument(name) && (link.equals(linkTopics) || link.isBroker())));
-  }
-
-  private static boolean isMarkedConfidential(PeerView view) {
-    return view.report().filter(HealthReport::confidential).isPresent();
   }
 
   private boolean isMember(PeerView view) {

@@ -5,9 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Event;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The health topics of the peers on one link. Not thread-safe; times are monotonic milliseconds.
@@ -26,9 +24,7 @@ final class HealthTopics {
   private final NodeId self;
 
   // State that survives a reconnect.
-  private final SortedSet<NodeId> peersWithoutDocument = new TreeSet<>();
   private final SortedMap<NodeId, Long> clearedMonoByPeer = new TreeMap<>();
-  private boolean isBroker;
 
   // State of the current connection.
   private final SortedMap<NodeId, HealthTopic> topicByPeer = new TreeMap<>();
@@ -45,7 +41,6 @@ final class HealthTopics {
    */
   void linkUp(boolean documents, long nowMono) {
     writable = documents;
-    isBroker |= !documents;
     settledMono = nowMono + SETTLE_MILLIS;
   }
 
@@ -64,11 +59,6 @@ final class HealthTopics {
     return writable;
   }
 
-  /** Whether the link is known to deliver documents. An HTTP link delivers none. */
-  boolean isBroker() {
-    return isBroker;
-  }
-
   /** Returns the time after which a topic with no received document can be assumed to be empty. */
   long settledMono() {
     return settledMono;
@@ -83,7 +73,6 @@ final class HealthTopics {
 
   void onDocument(Event.HealthDocumentReceived event) {
     long nowMono = event.now().monoMillis();
-    isBroker = true;
     if (event.retained()) {
       settledMono = nowMono + SETTLE_MILLIS;
     }
@@ -94,7 +83,6 @@ final class HealthTopics {
     topicOf(event.node())
         .ifPresent(topic -> topic.onReceived(event.document().get(), event.retained(), nowMono));
     if (isStored(event.node())) {
-      peersWithoutDocument.remove(event.node());
       clearedMonoByPeer.remove(event.node());
     }
   }
@@ -108,18 +96,6 @@ final class HealthTopics {
   /** Whether somebody cleared the topic at this time or later, as {@code node forget} does. */
   boolean wasClearedSince(NodeId peer, long mono) {
     return clearedMonoByPeer.getOrDefault(peer, Long.MIN_VALUE) >= mono;
-  }
-
-  /** Records a live or retained beacon of a peer on this link. */
-  void onBeacon(NodeId peer) {
-    if (!isStored(peer) && peersWithoutDocument.size() < TOPICS_MAX) {
-      peersWithoutDocument.add(peer);
-    }
-  }
-
-  /** Whether a peer has used this link without publishing its document. */
-  boolean withholdsDocument(NodeId peer) {
-    return peersWithoutDocument.contains(peer);
   }
 
   private boolean isStored(NodeId peer) {

@@ -222,10 +222,7 @@ public final class PeerTracker {
             node.roster.publicKey(relayed.author()).orElse(Bytes.EMPTY),
             relayed.stamp().session(),
             relayed.stamp().counter(),
-            relayed
-                .health()
-                .map(report ->
-                    staysConfidential(relayed, member) ? report.asConfidential() : report),
+            relayed.health(),
             sentWallMillis(beacon, retained) - relayed.ageSeconds() * 1_000,
             goodbye,
             relayed.version(),
@@ -257,20 +254,6 @@ public final class PeerTracker {
             signed.profile());
     long memberSince = node.roster.memberSinceMillis(station.author());
     node.board.offerCarried(named, memberSince, node.now.wallMillis()).ifPresent(this::persist);
-  }
-
-  /**
-   * Whether a relayed report must keep the peer's confidential flag, which earlier releases drop
-   * when relaying.
-   */
-  private boolean staysConfidential(Message.Beacon.RelayedReport relayed, Author member) {
-    return node.board
-        .peer(relayed.author())
-        .filter(known -> known.report().filter(HealthReport::confidential).isPresent())
-        .filter(known ->
-            known.session() == relayed.stamp().session()
-                || node.board.peer(member).filter(Peer::marksConfidential).isEmpty())
-        .isPresent();
   }
 
   private boolean isOld(Author author, Message.Stamp stamp) {

@@ -227,9 +227,7 @@ final class BeaconSender implements MessageSender {
    * suppress it.
    */
   void onEntriesReceived(long fromMono) {
-    // Do not delay the beacon if a peer runs an earlier release, which would soon report this
-    // node's ledger as different.
-    if (link.isSmallGroup() && link.peers.count() > FEW_PEERS && !link.peers.anyEarlierRelease()) {
+    if (trickle.isEmpty() && link.isSmallGroup() && link.peers.count() > FEW_PEERS) {
       scheduleExtra(fromMono + link.context.random().nextLong(SMALL_GROUP_MILLIS), true);
     } else {
       onDigestsChanged(true, fromMono);
@@ -314,8 +312,7 @@ final class BeaconSender implements MessageSender {
         trickle.filter(t -> t.dueMono() <= nowMono).filter(t -> t.fire(nowMono)).isPresent()
             && !link.liveReconciler.isActiveOnRadio(nowMono)
             && !link.headsReconciler.isActiveOnRadio(nowMono);
-    // Earlier releases expect the next message within six typical intervals, estimated from the
-    // last three.
+    // A node is calm only after some beacons without news.
     shortIntervalsLeft =
         earlyMono() <= nowMono || needsShortIntervals()
             ? SHORT_INTERVALS
@@ -440,11 +437,7 @@ final class BeaconSender implements MessageSender {
   }
 
   private boolean isEquivalent(Message.Beacon last, Message.Beacon beacon) {
-    // A metered link cannot tell whether any peer runs an earlier release, so assume that one does.
-    boolean hasEarlierRelease =
-        link.peers.anyEarlierRelease() || (link.limits.metered() && !link.isFeed());
-    return SignificantFields.of(last, hasEarlierRelease)
-            .equals(SignificantFields.of(beacon, hasEarlierRelease))
+    return SignificantFields.of(last).equals(SignificantFields.of(beacon))
         && (link.limits.metered() || promptReadings(last).equals(promptReadings(beacon)))
         && (beacon.profile().isEmpty() || beacon.profile().equals(last.profile()));
   }
@@ -461,12 +454,7 @@ final class BeaconSender implements MessageSender {
         .toList();
   }
 
-  /**
-   * The part of a beacon whose changes are sent immediately.
-   *
-   * @param ledgerPrefix the ledger hash prefix, for earlier releases, which compare it and do not
-   *     infer it from equal digests
-   */
+  /** The part of a beacon whose changes are sent immediately. */
   private record SignificantFields(
       long rosterVersion,
       long pauseVersion,
@@ -474,9 +462,8 @@ final class BeaconSender implements MessageSender {
       Optional<HealthState> state,
       String name,
       Bytes publicKey,
-      String version,
-      long ledgerPrefix) {
-    static SignificantFields of(Message.Beacon beacon, boolean withLedger) {
+      String version) {
+    static SignificantFields of(Message.Beacon beacon) {
       return new SignificantFields(
           beacon.rosterVersion(),
           beacon.pauseVersion(),
@@ -484,8 +471,7 @@ final class BeaconSender implements MessageSender {
           beacon.health().map(HealthReport::state),
           beacon.name(),
           beacon.publicKey(),
-          beacon.version(),
-          withLedger ? beacon.health().map(HealthReport::ledgerPrefix).orElse(0L) : 0);
+          beacon.version());
     }
   }
 }

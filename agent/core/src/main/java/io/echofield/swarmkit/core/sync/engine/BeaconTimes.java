@@ -91,11 +91,7 @@ final class BeaconTimes {
       case METERED -> Math.max(configured, Math.min(meteredMillis(), staleMillis()));
       case LAN ->
           BeaconPace.millis(
-              configured,
-              settings().healthMaxAgeMillis(),
-              link.groupSize() + 1,
-              link.peers.anyEarlierRelease(),
-              idle);
+              configured, settings().healthMaxAgeMillis(), link.groupSize() + 1, idle);
       case FOLDER, RADIO -> configured;
     };
   }

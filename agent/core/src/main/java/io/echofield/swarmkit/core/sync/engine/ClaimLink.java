@@ -75,10 +75,7 @@ public final class ClaimLink {
     return link.outbox.hasNewEntries();
   }
 
-  /**
-   * Whether the group is small enough for all peers, including earlier releases, to report each
-   * change immediately.
-   */
+  /** Whether the group is small enough for all peers to report each change immediately. */
   public boolean isSmallGroup() {
     return link.peers.count() <= LinkSession.SMALL_GROUP;
   }

@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * Chooses which channels a metered link subscribes to.
  *
- * <p>The link normally receives only the feed. If no node sends one, because all others are of an
- * earlier release or have metered links too, the retained tails bring new entries, and from time to
- * time the node listens to everything until it has caught up. On a slow line that costs nothing it
- * keeps listening, because all tails could fill the line for hours. Not thread-safe.
+ * <p>The link normally receives only the feed. If no node sends one, for example because all others
+ * have metered links too, the retained tails bring new entries, and from time to time the node
+ * listens to everything until it has caught up. On a slow line that costs nothing it keeps
+ * listening, because all tails could fill the line for hours. Not thread-safe.
  */
 final class ListeningSender implements MessageSender {
   /**

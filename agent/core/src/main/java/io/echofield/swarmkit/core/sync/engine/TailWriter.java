@@ -96,7 +96,7 @@ final class TailWriter {
 
   /**
    * Whether the writer's tail may have missing entries that no HEAD lists: there is no HEAD, it is
-   * partial, or it is older than the shutdown notice, as in earlier releases.
+   * partial, or it is older than the shutdown notice.
    */
   boolean mayHaveUnlistedEntries() {
     return !upToDate && (!listsAllLogs || (hasLeft && beaconStamp.compareTo(headStamp) > 0));

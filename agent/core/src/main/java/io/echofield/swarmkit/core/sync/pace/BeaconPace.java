@@ -11,12 +11,6 @@ public final class BeaconPace {
   /** Beacon interval per member, which gives 17 beacons a minute in total. */
   static final long MILLIS_PER_MEMBER = 3_600;
 
-  /**
-   * Maximum interval, in configured intervals, if an earlier release is present. Those do not read
-   * the announced interval, and may consider a member unreachable after four.
-   */
-  private static final double LEGACY_INTERVALS_MAX = 3.6;
-
   /** Multiplier for the beacon interval while nothing changes. */
   private static final int IDLE_FACTOR = 5;
 
@@ -40,15 +34,9 @@ public final class BeaconPace {
    * @param configuredMillis the configured interval, which is the shortest pause
    * @param maxAgeMillis age at which a member counts as silent
    * @param members number of nodes on the link, with this one
-   * @param hasEarlierRelease whether any of the nodes runs an earlier release
    * @param idle whether the node's recent beacons contained no changes
    */
-  public static long millis(
-      long configuredMillis,
-      long maxAgeMillis,
-      int members,
-      boolean hasEarlierRelease,
-      boolean idle) {
+  public static long millis(long configuredMillis, long maxAgeMillis, int members, boolean idle) {
     long shared = members * MILLIS_PER_MEMBER;
     long idleMax =
         Math.min(
@@ -56,8 +44,6 @@ public final class BeaconPace {
             Math.round(IDLE_AGE_FRACTION_MAX * maxAgeMillis));
     long longer = idle && members > 1 ? Math.min(IDLE_FACTOR * shared, idleMax) : 0;
     long pause = Math.min(Math.max(shared, longer), maxAgeMillis / BEACONS_PER_MAX_AGE);
-    long longest =
-        hasEarlierRelease ? (long) (LEGACY_INTERVALS_MAX * configuredMillis) : Long.MAX_VALUE;
-    return Math.max(configuredMillis, Math.min(pause, longest));
+    return Math.max(configuredMillis, pause);
   }
 }

@@ -39,9 +39,7 @@ public final class ReachablePeers {
 
   private final SortedMap<Author, Peer> peerByAuthor = new TreeMap<>();
 
-  // The numbers of peers that run an earlier release, read the feed, send the feed, and are on a
-  // slow line.
-  private int earlierReleaseCount;
+  // The numbers of peers that read the feed, send the feed, and are on a slow line.
   private int feedReaderCount;
   private int feedSenderCount;
   private int slowLineCount;
@@ -90,7 +88,6 @@ public final class ReachablePeers {
    * are not counted.
    */
   private void count(Peer peer, int change) {
-    earlierReleaseCount += announcedIntervalMillis(peer) == 0 ? change : 0;
     feedReaderCount += readsFeed(peer) ? change : 0;
     slowLineCount +=
         peer.linkUsage.filter(one -> one.has(Message.Beacon.Trait.SLOW_LINE)).isPresent()
@@ -101,7 +98,6 @@ public final class ReachablePeers {
   }
 
   private void recount() {
-    earlierReleaseCount = 0;
     feedReaderCount = 0;
     feedSenderCount = 0;
     slowLineCount = 0;
@@ -129,11 +125,6 @@ public final class ReachablePeers {
         .mapToLong(ReachablePeers::announcedIntervalMillis)
         .min()
         .orElse(0);
-  }
-
-  /** Whether any member runs an earlier release, which ignores announced beacon intervals. */
-  public boolean anyEarlierRelease() {
-    return earlierReleaseCount > 0;
   }
 
   /** Whether any member reads only the feed. */

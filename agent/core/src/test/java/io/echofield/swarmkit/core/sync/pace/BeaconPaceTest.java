@@ -16,31 +16,24 @@ class BeaconPaceTest {
   @ParameterizedTest(name = "{0} nodes: {1} s")
   @CsvSource({"1, 10", "2, 10", "3, 10.8", "10, 36", "30, 108", "83, 298.8", "1000, 300"})
   void theTotalBeaconRateIsAboutTheSameForAnyNumberOfNodes(int nodes, double seconds) {
-    assertThat(BeaconPace.millis(USUAL, MAX_AGE, nodes, false, false))
+    assertThat(BeaconPace.millis(USUAL, MAX_AGE, nodes, false))
         .isEqualTo((long) (seconds * SECOND));
   }
 
   @Test
-  void nodesOfEarlierReleasesStillReceiveAllBeaconsInTime() {
-    assertThat(BeaconPace.millis(USUAL, MAX_AGE, 30, true, false)).isEqualTo(36 * SECOND);
-    assertThat(BeaconPace.millis(USUAL, MAX_AGE, 5, true, false)).isEqualTo(18 * SECOND);
-  }
-
-  @Test
   void theConfiguredIntervalIsTheShortestPause() {
-    assertThat(BeaconPace.millis(600 * SECOND, MAX_AGE, 30, false, false)).isEqualTo(600 * SECOND);
-    assertThat(BeaconPace.millis(USUAL, 15 * SECOND, 30, false, false)).isEqualTo(USUAL);
+    assertThat(BeaconPace.millis(600 * SECOND, MAX_AGE, 30, false)).isEqualTo(600 * SECOND);
+    assertThat(BeaconPace.millis(USUAL, 15 * SECOND, 30, false)).isEqualTo(USUAL);
   }
 
   @ParameterizedTest(name = "{0} nodes")
   @CsvSource({"2, 36", "3, 54", "10, 170", "30, 170", "60, 216", "1000, 300"})
   void aCalmNodePausesLonger(int nodes, long seconds) {
-    assertThat(BeaconPace.millis(USUAL, MAX_AGE, nodes, false, true)).isEqualTo(seconds * SECOND);
+    assertThat(BeaconPace.millis(USUAL, MAX_AGE, nodes, true)).isEqualTo(seconds * SECOND);
   }
 
   @Test
-  void aShortIntervalOrAnEarlierReleaseLimitsTheCalmPause() {
-    assertThat(BeaconPace.millis(2 * SECOND, MAX_AGE, 10, false, true)).isEqualTo(36 * SECOND);
-    assertThat(BeaconPace.millis(USUAL, MAX_AGE, 10, true, true)).isEqualTo(36 * SECOND);
+  void aShortIntervalLimitsTheCalmPause() {
+    assertThat(BeaconPace.millis(2 * SECOND, MAX_AGE, 10, true)).isEqualTo(36 * SECOND);
   }
 }

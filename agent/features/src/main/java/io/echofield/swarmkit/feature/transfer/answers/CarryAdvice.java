@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.task.TransferProgress.Journey;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Texts;
@@ -18,13 +17,11 @@ import java.util.Optional;
  * Explains how a van or USB drive can serve a transfer that no link serves. Has no side effects.
  *
  * @param machine the other end of the transfer
- * @param version its version; empty if unknown
  * @param via the van that the task names; usually empty
  * @param vans the other members that accept {@code carry}
  * @param lacking those that do not, although they meet neighbours or the task names them
  */
-record CarryAdvice(
-    String machine, String version, String via, List<String> vans, List<String> lacking) {
+record CarryAdvice(String machine, String via, List<String> vans, List<String> lacking) {
   private static final int NAMES_MAX = 3;
 
   /** Collects what the members have last reported. Call on the driver thread. */
@@ -46,8 +43,7 @@ record CarryAdvice(
       }
     }
     lacking.sort(NaturalOrder.NAMES);
-    return new CarryAdvice(
-        core.nameOf(machine), new PeerAbilities(core, machine).version(), via, vans, lacking);
+    return new CarryAdvice(core.nameOf(machine), via, vans, lacking);
   }
 
   /** Returns a member's consent; empty if it is unknown. */
@@ -61,7 +57,7 @@ record CarryAdvice(
         carriers.stream()
             .map(one -> one.place() + one.since().map(" since "::concat).orElse(""))
             .toList();
-    return journey(
+    return new Journey(
         Optional.of(CarrierRow.places(carriers)),
         "Its data has been " + Texts.joinWithAnd(places) + ".",
         List.of());
@@ -69,7 +65,7 @@ record CarryAdvice(
 
   /** Describes data of this node that no carrier has. Only a put can name a van. */
   Journey notLoaded(boolean isPut) {
-    return journey(Optional.empty(), "No van or USB drive has its data yet.", steps(isPut));
+    return new Journey(Optional.empty(), "No van or USB drive has its data yet.", steps(isPut));
   }
 
   /** Warns before a transfer is added. Only a put can name a van. */
@@ -82,20 +78,10 @@ record CarryAdvice(
 
   /** Describes data that the other machine sends. */
   Journey awaited() {
-    return journey(
+    return new Journey(
         Optional.empty(),
         "A van or USB drive that visits " + machine + " can bring its data.",
         steps(false));
-  }
-
-  private Journey journey(Optional<String> place, String sentence, List<String> steps) {
-    if (PeerAbilities.mayTakeCarriedFiles(version)) {
-      return new Journey(place, sentence, steps);
-    }
-    String tooOld =
-        "%s last reported version %s, and needs 0.3.0 for files by van or USB drive."
-            .formatted(machine, version);
-    return new Journey(place, place.isPresent() ? sentence + " " + tooOld : tooOld, List.of());
   }
 
   private List<String> steps(boolean isPut) {

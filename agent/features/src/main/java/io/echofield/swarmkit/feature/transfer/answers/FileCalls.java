@@ -221,7 +221,7 @@ public final class FileCalls {
   private Optional<String> forgottenFolder(Path fetched) throws IOException {
     try (FileTree.Handle file = spool.openFetched(fetched.getFileName().toString())) {
       return FolderPack.isPack(idOf(fetched), file.size(), file)
-          ? Optional.of(FolderPack.read(idOf(fetched), "", file.size(), file).folder())
+          ? Optional.of(FolderPack.read(idOf(fetched), file.size(), file).folder())
           : Optional.empty();
     }
   }

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.transfer.answers;
 
 import io.echofield.swarmkit.api.task.AbsentStation;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,8 +22,6 @@ public record FileCheck(
   /**
    * One machine of the transfer.
    *
-   * @param earlierRelease whether the machine runs the first release; empty if its version is
-   *     unknown
    * @param acceptsOnly the folders that the machine accepts, if none of them contains the path
    * @param slowLine whether the route is known to include a slow line
    * @param station present if the machine gets the transfer only at its next visit
@@ -32,7 +29,6 @@ public record FileCheck(
    */
   public record Machine(
       String node,
-      Optional<Boolean> earlierRelease,
       Optional<String> version,
       Optional<List<String>> acceptsOnly,
       TransferRoute way,
@@ -44,10 +40,6 @@ public record FileCheck(
       return station.isPresent()
           || way == TransferRoute.NARROW
           || (way == TransferRoute.AWAY && version.isEmpty());
-    }
-
-    public boolean mayTakeCarriedFiles() {
-      return PeerAbilities.mayTakeCarriedFiles(version.orElse(""));
     }
   }
 

@@ -137,16 +137,12 @@ public final class TransferCheck {
   }
 
   private FileCheck.Machine machineRow(Author machine, String path, SwarmNode core) {
-    PeerAbilities peer = new PeerAbilities(core, machine);
-    Optional<Boolean> isEarlier =
-        peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
     TransferRoute route = route(machine, core, router);
     boolean hasLine = route == TransferRoute.FREE || route == TransferRoute.METERED;
     Optional<AbsentStation> station = AbsentStation.of(machine, core, node.api().alertIndex());
     return new FileCheck.Machine(
         core.nameOf(machine),
-        isEarlier,
-        Documents.unlessEmpty(peer.version()),
+        Documents.unlessEmpty(new PeerAbilities(core, machine).version()),
         otherFolders(machine, path, core),
         route,
         Documents.unlessFalse(hasLine && core.isSlowToReach(machine)),

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.order.TransferKind;
@@ -213,9 +212,7 @@ public final class TransferList {
   }
 
   private static boolean waitsBesideSlowLine(Transfer transfer, Author other, SwarmNode core) {
-    return transfer.avoidsSlowLines()
-        && core.isSlowToReach(other)
-        && PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
+    return transfer.avoidsSlowLines() && core.isSlowToReach(other);
   }
 
   private static Obstacle obstacle(Refusal refusal) {
@@ -230,9 +227,7 @@ public final class TransferList {
   private static String obstacleText(Obstacle obstacle, Transfer transfer, SwarmNode core) {
     Author other = otherEnd(transfer, core);
     // Only the two ends can know whether a carrier has the data.
-    boolean mayBeCarried =
-        List.of(transfer.source(), transfer.reader()).contains(core.self())
-            && PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
+    boolean mayBeCarried = List.of(transfer.source(), transfer.reader()).contains(core.self());
     String via = namedVan(transfer, core);
     if (mayBeCarried && !via.isEmpty() && obstacle != Obstacle.GONE) {
       return "waits for " + via;

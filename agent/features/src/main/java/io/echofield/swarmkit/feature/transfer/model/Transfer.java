@@ -187,7 +187,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
               ? FileTime.fromMillis(Long.parseLong(parameter(MODIFIED)))
               : FileTime.from(Instant.parse(TransferTexts.modifiedIn(result))));
     } catch (NumberFormatException | DateTimeParseException e) {
-      return Optional.empty(); // Releases up to 0.2.0 send no modification time.
+      return Optional.empty(); // The modification time is optional.
     }
   }
 

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.transfer.model;
 
-import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.util.regex.Matcher;
@@ -31,8 +30,6 @@ public final class TransferTexts {
   public enum Cause {
     FOLDER,
     CANCELLED_AS_FOLDER,
-    BAD_PATH,
-    UNSUPPORTED,
     OTHER
   }
 
@@ -42,12 +39,7 @@ public final class TransferTexts {
     if (reason.contains(IS_FOLDER) || reason.contains(IS_ACCEPTED_FOLDER)) {
       return Cause.FOLDER;
     }
-    return switch (reason) {
-      case CANCELLED_AS_FOLDER -> Cause.CANCELLED_AS_FOLDER;
-      case BAD_PATH -> Cause.BAD_PATH;
-      case FailureText.UNSUPPORTED -> Cause.UNSUPPORTED;
-      default -> Cause.OTHER;
-    };
+    return reason.equals(CANCELLED_AS_FOLDER) ? Cause.CANCELLED_AS_FOLDER : Cause.OTHER;
   }
 
   /** Returns the error message for reading a folder as a file. */

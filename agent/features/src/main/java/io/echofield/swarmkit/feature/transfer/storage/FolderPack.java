@@ -34,6 +34,11 @@ public record FolderPack(
 
   public record Unreadable(String path, String reason) {}
 
+  /** The machine has ignored the parameter {@code pack}, as releases below 0.4.0 do. */
+  public static final class NoPackException extends IOException {
+    private static final long serialVersionUID = 1;
+  }
+
   /** Returns the value of the parameter {@code pack}. */
   public static String parameter(List<String> patterns) {
     return patterns.equals(List.of("*")) ? "/" : "/" + String.join("/", patterns);
@@ -75,15 +80,19 @@ public record FolderPack(
     return size >= header.size() + Integer.BYTES && content.read(0, header.size()).equals(header);
   }
 
-  /** Reads the answer to a task that has asked for a pack of this folder. */
-  public static FolderPack read(String task, String folder, long size, Manifest.Content content)
+  /**
+   * Reads the answer to a task that has asked for a pack.
+   *
+   * @throws NoPackException if the machine has answered with something else
+   */
+  public static FolderPack read(String task, long size, Manifest.Content content)
       throws IOException {
     if (!isPack(task, size, content)) {
-      return ofListing(folder, size, content);
+      throw new NoPackException();
     }
     long end = size - Integer.BYTES;
     int length = ByteBuffer.wrap(content.read(end, Integer.BYTES).toArray()).getInt();
-    FolderPack pack = parse(FolderPack.class, content, end - length, length);
+    FolderPack pack = parse(content, end - length, length);
     if (pack.files.stream()
         .anyMatch(file -> file.offset < 0 || file.size < 0 || file.size > end - file.offset)) {
       throw new IOException("a file lies outside the pack");
@@ -91,20 +100,13 @@ public record FolderPack(
     return pack;
   }
 
-  /** Reads the plain listing with which releases up to 0.3.0 answer, as a pack without files. */
-  private static FolderPack ofListing(String folder, long size, Manifest.Content content)
+  private static FolderPack parse(Manifest.Content content, long offset, long length)
       throws IOException {
-    Listing only = new Listing(folder, parse(FolderContents.class, content, 0, size));
-    return new FolderPack(folder, List.of(), List.of(only), List.of(), List.of());
-  }
-
-  private static <T extends Record> T parse(
-      Class<T> type, Manifest.Content content, long offset, long length) throws IOException {
     if (offset < 0 || length < 0 || length > INDEX_BYTES_MAX) {
       throw new IOException("its index has an invalid length");
     }
     return JsonRecords.read(
-        type,
+        FolderPack.class,
         JSON.std.mapFrom(PackedText.read(content.read(offset, (int) length), INDEX_BYTES_MAX)));
   }
 }

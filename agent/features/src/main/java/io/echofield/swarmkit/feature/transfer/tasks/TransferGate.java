@@ -2,19 +2,14 @@ package io.echofield.swarmkit.feature.transfer.tasks;
 
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
-import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
-import io.echofield.swarmkit.feature.transfer.model.TransferTexts;
 import io.echofield.swarmkit.link.LinkThread;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Decides which open transfers may run on this node. Not thread-safe. */
 final class TransferGate {
@@ -36,7 +31,6 @@ final class TransferGate {
   /** Returns the transfers that may run, and ends those that never will. */
   List<Transfer> admit(List<Transfer> all, long wallMillis) {
     refreshVerdicts(all);
-    cancelReplacedPuts(all);
     return all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
   }
 
@@ -48,24 +42,6 @@ final class TransferGate {
   /** Whether a transfer is running, and this node must end its task. */
   private boolean endsHere(Transfer transfer) {
     return transfer.isRunning() && !transfer.isInput() && transfer.target().equals(self);
-  }
-
-  /**
-   * Cancels superseded puts to machines with an earlier release, which stores puts in any order
-   * (Y-7).
-   */
-  private void cancelReplacedPuts(List<Transfer> all) {
-    Map<TaskKey, Transfer> replacements = Transfer.replacements(all);
-    for (Transfer put : all) {
-      Transfer later = replacements.get(put.key());
-      if (later != null
-          && put.source().equals(self)
-          && !later.file().equals(put.file())
-          && node.client().query(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
-        String reason = TransferTexts.replacedBy(later.key().brief());
-        var _ = node.client().command(new Command.CancelTask(put.key(), reason), "task");
-      }
-    }
   }
 
   /**

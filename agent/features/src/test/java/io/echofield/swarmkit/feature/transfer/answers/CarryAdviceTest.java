@@ -6,27 +6,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CarryAdviceTest {
-  private static CarryAdvice advice(String version, String via) {
-    return new CarryAdvice("station", version, via, List.of("van-1"), List.of("van-2"));
+  private static CarryAdvice advice(String via) {
+    return new CarryAdvice("station", via, List.of("van-1"), List.of("van-2"));
   }
 
   @Test
   void aPutWithoutCarrierNamesTheConsentTheFirstVisitAndTheDrive() {
-    assertThat(String.join("; ", advice("", "").notLoaded(true).nextSteps()))
+    assertThat(String.join("; ", advice("").notLoaded(true).nextSteps()))
         .contains("van-2: sudo echofield config accept carry", "--via van-1", "sync inbox");
-    assertThat(advice("", "").awaited().nextSteps()).noneMatch(step -> step.contains("--via"));
+    assertThat(advice("").awaited().nextSteps()).noneMatch(step -> step.contains("--via"));
   }
 
   @Test
   void aNamedVanNeedsItsConsentOrALink() {
-    assertThat(advice("", "van-2").notLoaded(true).nextSteps().get(0))
+    assertThat(advice("van-2").notLoaded(true).nextSteps().get(0))
         .contains("van-2", "accept carry");
-    assertThat(advice("", "van-1").notLoaded(true).nextSteps().get(0)).startsWith("connect van-1");
-  }
-
-  @Test
-  void noCarrierHelpsAnEarlierRelease() {
-    assertThat(advice("0.2.0", "").notLoaded(true).sentence()).contains("needs 0.3.0");
-    assertThat(advice("0.2.0", "").notLoaded(true).nextSteps()).isEmpty();
+    assertThat(advice("van-1").notLoaded(true).nextSteps().get(0)).startsWith("connect van-1");
   }
 }

@@ -30,11 +30,11 @@ class TransferAnswersTest {
   }
 
   @Test
-  void fileCheckKeepsItsFieldsAndAddsNoneToThoseOfTheFirstRelease() throws IOException {
+  void fileCheckKeepsItsFields() throws IOException {
     assertRoundTrip(
         FileCheck.class,
         """
-        {"machines":[{"node":"a","earlier_release":false,"version":"0.2.0","accepts_only":[],
+        {"machines":[{"node":"a","version":"0.4.0","accepts_only":[],
         "way":"metered"},{"node":"b","way":"narrow"}],"leaves_out_self":"c","same":"a1","notice":"n"}
         """);
   }

@@ -27,11 +27,7 @@ class ReleasedTransferTextsTest {
             "unsupported")
         .extracting(TransferTexts::cause)
         .containsExactly(
-            Cause.FOLDER,
-            Cause.FOLDER,
-            Cause.CANCELLED_AS_FOLDER,
-            Cause.BAD_PATH,
-            Cause.UNSUPPORTED);
+            Cause.FOLDER, Cause.FOLDER, Cause.CANCELLED_AS_FOLDER, Cause.OTHER, Cause.OTHER);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.echofield.swarmkit.core.id.Bytes;
@@ -46,7 +47,7 @@ class FolderPackTest {
             TransferKind.GET);
     AcceptedFolders accepted = new AcceptedFolders(List.of("" + camera), List.of(node.dataDir()));
     long size = spool.writePack(fetch, new FolderPacker(accepted, fetch), bytesMax);
-    return FolderPack.read(fetch.task().id().toString(), "" + path, size, spool.pack(fetch));
+    return FolderPack.read(fetch.task().id().toString(), size, spool.pack(fetch));
   }
 
   private static List<String> names(FolderPack pack) {
@@ -91,13 +92,11 @@ class FolderPackTest {
 
   @Test
   @Shows("Y-31")
-  void theListingOfAnEarlierReleaseIsAPackWithoutFiles() throws IOException {
+  void aPlainListingIsNoPack() throws IOException {
     Bytes listing = PackedText.of("{\"entries\":[{\"name\":\"day\",\"type\":\"folder\"}]}");
 
-    FolderPack pack = FolderPack.read("1", "/camera", listing.size(), Manifest.readable(listing));
-
-    assertThat(pack.listings().get(0).contents().entries()).hasSize(1);
-    assertThat(pack.files()).isEmpty();
+    assertThatExceptionOfType(FolderPack.NoPackException.class)
+        .isThrownBy(() -> FolderPack.read("1", listing.size(), Manifest.readable(listing)));
   }
 
   @Test
@@ -108,6 +107,6 @@ class FolderPackTest {
             .concat(new FolderPack("/a", List.of(), List.of(), files, List.of()).trailer());
 
     assertThatIOException()
-        .isThrownBy(() -> FolderPack.read("1", "/a", pack.size(), Manifest.readable(pack)));
+        .isThrownBy(() -> FolderPack.read("1", pack.size(), Manifest.readable(pack)));
   }
 }

@@ -91,8 +91,7 @@ final class RunOutput {
     FileCheck.Machine machine = checked.machines().get(0);
     TransferRoute way = machine.way();
     wasAway = way == TransferRoute.AWAY;
-    awaitsCarrier =
-        keepsRequest && machine.mayTakeCarriedFiles() && (wasAway || way == TransferRoute.NARROW);
+    awaitsCarrier = keepsRequest && (wasAway || way == TransferRoute.NARROW);
     if (awaitsCarrier && checked.same().isPresent()) {
       transferId = checked.same();
     } else if (way == TransferRoute.NARROW && !awaitsCarrier) {

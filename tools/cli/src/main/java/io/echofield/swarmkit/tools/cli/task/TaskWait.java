@@ -86,7 +86,7 @@ public final class TaskWait {
   /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
   ApiAnswer awaitStopped() {
     return pollUntil(
-        this::hasStopped,
+        task -> !task.row().isCancelling(),
         query("task.show"),
         task -> Paragraph.lines(task.row().why()),
         POLL_MILLIS_MAX);
@@ -132,20 +132,6 @@ public final class TaskWait {
         && !fields.containsKey("carried")
         && !fields.containsKey("job")
         && !task.parameters().containsKey(CommandInput.PARAMETER);
-  }
-
-  private boolean hasStopped(TaskShow task) {
-    Optional<String> runsOn = Optional.of(TaskCode.TASK_RUNS_ON.word());
-    if (!task.row().isCancelling()) {
-      return true;
-    } else if (task.row().code().equals(runsOn.get())
-        || task.allMachines().stream().anyMatch(one -> one.code().equals(runsOn))) {
-      throw new Failure(
-          Exit.FAILED,
-          "the task is cancelled but still running: a machine's version cannot stop scripts",
-          "see where: echofield task show " + id);
-    }
-    return false;
   }
 
   /** Like {@link #awaitEnd}, for a group. {@code decorator} may extend each answer. */

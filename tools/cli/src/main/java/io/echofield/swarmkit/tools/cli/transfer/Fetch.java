@@ -39,11 +39,9 @@ import io.echofield.swarmkit.tools.show.TimeText;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -79,9 +77,6 @@ final class Fetch implements AutoCloseable {
 
   private boolean foundFolder;
 
-  /** The checked machines whose version gives no files to a van or drive. */
-  private final Set<String> earlierReleases = new HashSet<>();
-
   Fetch(Globals globals, TransferOptions options) {
     this.globals = globals;
     this.options = options;
@@ -105,9 +100,7 @@ final class Fetch implements AutoCloseable {
     }
     FileCheck checked = check(kind, node, given);
     FileCheck.Machine machine = checked.machines().get(0);
-    if (given.containsKey(Transfer.FOLDER) && machine.earlierRelease().orElse(false)) {
-      throw cannotList(node);
-    } else if (globals.isDryRun()) {
+    if (globals.isDryRun()) {
       return DryRun.print(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
     } else if (machine.way() == TransferRoute.METERED && !globals.isYes()) {
       String most = Texts.size(Transfer.UNCONFIRMED_BYTES_MAX);
@@ -133,15 +126,10 @@ final class Fetch implements AutoCloseable {
 
   /** Returns the answer of {@code file.check}. */
   FileCheck check(TransferKind kind, String nodes, Map<String, String> given) {
-    FileCheck checked =
-        call(
-                "file.check",
-                Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)))
-            .as(FileCheck.class);
-    checked.machines().stream()
-        .filter(one -> !one.mayTakeCarriedFiles())
-        .forEach(one -> earlierReleases.add(one.node()));
-    return checked;
+    return call(
+            "file.check",
+            Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)))
+        .as(FileCheck.class);
   }
 
   /**
@@ -339,8 +327,7 @@ final class Fetch implements AutoCloseable {
               + " yet.");
       return;
     }
-    String byCarrier =
-        earlierReleases.contains(node) ? "." : ", or with the next van or USB drive.";
+    String byCarrier = ", or with the next van or USB drive.";
     hint(
         switch (transfer.waits().orElse(Obstacle.UNKNOWN)) {
           case AWAY -> node + " is away; it will send this when it returns" + byCarrier;
@@ -370,10 +357,7 @@ final class Fetch implements AutoCloseable {
     String node = transfer.node();
     String reason = transfer.reason().orElse(transfer.status().word());
     Cause cause = TransferTexts.cause(reason);
-    // Earlier releases treat a listing request as a file request without a path.
-    if (!transfer.fetchesFile() && cause == Cause.BAD_PATH) {
-      return cannotList(node);
-    } else if (cause == Cause.FOLDER || cause == Cause.CANCELLED_AS_FOLDER) {
+    if (cause == Cause.FOLDER || cause == Cause.CANCELLED_AS_FOLDER) {
       return new Failure(
           Exit.FAILED,
           node + ": " + reason,
@@ -382,14 +366,7 @@ final class Fetch implements AutoCloseable {
               + " "
               + ShellWord.of(transfer.subject() + "/"));
     }
-    return cause == Cause.UNSUPPORTED
-        ? new Failure(Exit.FAILED, node + " runs a version without transfers", "upgrade it first")
-        : new Failure(Exit.FAILED, node + ": " + reason, "");
-  }
-
-  private static Failure cannotList(String node) {
-    return new Failure(
-        Exit.FAILED, node + " runs a version that cannot list folders", "upgrade it first");
+    return new Failure(Exit.FAILED, node + ": " + reason, "");
   }
 
   private void hint(String text) {

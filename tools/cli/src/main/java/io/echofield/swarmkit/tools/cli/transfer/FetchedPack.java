@@ -27,12 +27,7 @@ final class FetchedPack {
   private FetchedPack(Fetch fetch, TaskOutput output) throws IOException {
     this.fetch = fetch;
     this.output = output;
-    this.index =
-        FolderPack.read(
-            output.id(),
-            output.folder().orElseThrow(),
-            fetch.read(output.id(), 0, 0).size(),
-            this::read);
+    this.index = FolderPack.read(output.id(), fetch.read(output.id(), 0, 0).size(), this::read);
     index.listings().forEach(one -> listingByPath.put(one.path(), one.contents()));
     index.files().forEach(one -> fileByPath.put(one.path(), one));
     index.errors().forEach(one -> errorByPath.put(one.path(), one.reason()));
@@ -45,6 +40,12 @@ final class FetchedPack {
     }
     try {
       return Optional.of(new FetchedPack(fetch, output));
+    } catch (FolderPack.NoPackException e) {
+      throw new Failure(
+          Exit.FAILED,
+          "the machine's release cannot send a whole folder at once",
+          "upgrade it, or fetch single files",
+          e);
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "the listing is damaged", "try again", e);
     }

@@ -144,10 +144,9 @@ public final class FilePutCommand extends Subcommand {
               remotePathOf(files.get(0)),
               via);
       List<String> names = checked.names();
-      warnOfEarlierReleases(checked);
       checked.machines().forEach(this::checkJourney);
       warnOfMissingConsent(checked);
-      explainTarget(checked);
+      explainTarget();
       if (globals.isDryRun()) {
         return DryRun.print(
             globals,
@@ -177,16 +176,12 @@ public final class FilePutCommand extends Subcommand {
   }
 
   private void explainNarrowLinks(FileCheck checked) {
-    List<FileCheck.Machine> narrow =
-        checked.machines().stream().filter(one -> one.way() == TransferRoute.NARROW).toList();
+    List<String> narrow = checked.names(TransferRoute.NARROW);
     if (!narrow.isEmpty()) {
       hint(
           "No broker or HTTP link leads to "
-              + MessageCatalog.joinNames(checked.names(TransferRoute.NARROW))
-              + ". The file waits for one, or for a van or USB drive"
-              + (narrow.stream().allMatch(FileCheck.Machine::mayTakeCarriedFiles)
-                  ? "."
-                  : ", which needs version 0.3.0 there."));
+              + MessageCatalog.joinNames(narrow)
+              + ". The file waits for one, or for a van or USB drive.");
     }
   }
 
@@ -247,40 +242,14 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Prints how --to will be interpreted, if it looks like a file name. */
-  private void explainTarget(FileCheck checked) {
+  private void explainTarget() {
     String last = AcceptedFolders.nameOf(folder);
     boolean hasOwnName = last.equals(String.valueOf(files.get(0).getFileName()));
-    if (!mayNameFile() || !(hasOwnName || last.contains("."))) {
-      return;
-    }
-    List<String> earlier =
-        checked.machines().stream()
-            .filter(one -> one.version().orElse("").matches("0\\.[12]\\..*"))
-            .map(FileCheck.Machine::node)
-            .toList();
-    if (!earlier.isEmpty()) {
-      hint(
-          "On %s, --to is a folder: versions up to 0.2.0 need --as NAME to name the file."
-              .formatted(MessageCatalog.joinNames(earlier)));
-    } else if (!options.shouldWait()) {
+    if (mayNameFile() && (hasOwnName || last.contains(".")) && !options.shouldWait()) {
       hint(
           "It is stored as "
               + folder
               + (hasOwnName ? " unless that is a folder." : " if that is a file."));
-    }
-  }
-
-  private void warnOfEarlierReleases(FileCheck checked) {
-    boolean isPrivate = files.stream().anyMatch(file -> (modeOf(file) & 04) == 0);
-    List<String> names =
-        checked.machines().stream()
-            .filter(one -> one.earlierRelease().orElse(isPrivate))
-            .map(one -> one.node() + (one.earlierRelease().isPresent() ? "" : " (version unknown)"))
-            .toList();
-    if (!names.isEmpty()) {
-      hint(
-          "A private file may not stay private on %s. Version 0.1.0 lets all users read what it stores (mode 644), and creates no folders."
-              .formatted(MessageCatalog.joinNames(names)));
     }
   }
 

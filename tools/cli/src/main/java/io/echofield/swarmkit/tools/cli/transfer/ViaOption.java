@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
-import io.echofield.swarmkit.feature.transfer.answers.TransferRoute;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -47,9 +45,7 @@ public final class ViaOption {
         .ifPresent(warning -> HintPrinter.print(globals, Paragraph.lines(warning)));
   }
 
-  /**
-   * Warns if the van or a receiver is known to be unable. Either may change before the van leaves.
-   */
+  /** Warns if the van is known not to carry files. That may change before it leaves. */
   void warnOfObstacles(Globals globals, FileCheck checked) {
     if (van == null) {
       warnOfMissingCarriers(globals, checked);
@@ -70,19 +66,6 @@ public final class ViaOption {
               "As last reported, "
                   + via.node()
                   + " does not carry files. Type there: sudo echofield config accept carry"));
-    }
-    List<String> earlier =
-        checked.machines().stream()
-            .filter(one -> !one.mayTakeCarriedFiles() && one.way() != TransferRoute.FREE)
-            .map(FileCheck.Machine::node)
-            .toList();
-    if (!earlier.isEmpty()) {
-      HintPrinter.print(
-          globals,
-          Paragraph.lines(
-              "Versions up to 0.2.0 take no files from a van: "
-                  + MessageCatalog.joinNames(earlier)
-                  + "."));
     }
   }
 }

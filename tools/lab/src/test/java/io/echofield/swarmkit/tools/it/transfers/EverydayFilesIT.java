@@ -88,9 +88,7 @@ class EverydayFilesIT {
     Path secret = write(here.resolve("Main$Inner.conf"), "secret", "rwx------");
     Path odd = write(here.resolve("{Z%C3%BC}"), "open", "rw-r--r--");
     Path deep = there.resolve("a/b");
-    assertThat(ok("file put %s %s --on van --to %s//./ --wait".formatted(secret, odd, deep)).err())
-        .as("agents of tests report no version")
-        .contains("may not stay private on van (version unknown)");
+    ok("file put %s %s --on van --to %s//./ --wait".formatted(secret, odd, deep));
     assertThat(mode(deep.resolve("Main$Inner.conf"))).isEqualTo("rw-------");
     assertThat(deep.resolve("{Z%C3%BC}")).hasContent("open");
 

@@ -245,8 +245,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     List<String> faults = new ArrayList<>();
     RosterState roster = second.core().roster();
     Bytes key = keyed.get(second).keys().currentSwarmKey();
-    if (!roster.keyHolders(second.core().ledger().reader()).consistent()
-        || !RemovalCut.forUnlistedLogs(second.core().ledger(), roster).isEmpty()) {
+    if (!roster.keyHolders(second.core().ledger().reader()).consistent()) {
       faults.add("a change is due");
     }
     for (VirtualNode node : swarm.nodes()) {

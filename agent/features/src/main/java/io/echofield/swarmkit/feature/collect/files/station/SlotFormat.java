@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The 108 bytes of a {@link TrackedFile} in the index, which 0.3.0 must read safely.
+ * The 108 bytes of a {@link TrackedFile} in the index.
  *
- * <p>That release zeroes the last 6 bytes, so the flags there are never stale. It takes the disk
- * and the inode for the number of an earlier run, because its own is odd. It knows no renames, so
- * their hash is stored inverted: it then sends the whole file.
+ * <p>A slot of 0.3.0 has zeros in place of the flags, and the odd number of a run in place of the
+ * disk and the inode. The hash of a renamed file is stored inverted.
  */
 final class SlotFormat {
   /** The marks that are stored, from the lowest bit of the flags on. */
