@@ -64,6 +64,9 @@ final class Unloader {
       Optional<Cargo> cargo = parcels.stream().findFirst().flatMap(depot::cargoOf);
       if (cargo.isPresent()) {
         unloadShipment(cargo.get(), parcels);
+      } else if (!parcels.isEmpty()) {
+        parcels.forEach(result::addKept);
+        result.setKeptReason("it comes from a later release; upgrade this machine");
       }
     }
     for (SignedParcel parcel : contents.locked()) {

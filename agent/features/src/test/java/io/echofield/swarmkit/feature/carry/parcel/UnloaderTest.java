@@ -91,8 +91,10 @@ class UnloaderTest {
   void parcelsForOthersOrOfAnUnknownKindStay() throws IOException {
     load(Kind.DRIVE);
     base.cargoes.clear();
-    unloadAt(station);
-    unloadAt(base);
+    assertThat(unloadAt(station).keptBytes()).isZero();
+    StopResult result = unloadAt(base);
+    assertThat(result.keptBytes()).isPositive();
+    assertThat(result.keptReason().orElseThrow()).endsWith("upgrade this machine");
     assertThat(carrier.files()).hasSize(3);
   }
 
