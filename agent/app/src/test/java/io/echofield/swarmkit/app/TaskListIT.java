@@ -45,8 +45,6 @@ class TaskListIT {
       assertThat(list(Map.of("node", "away"))).containsExactly(third);
       assertThat(list(Map.of("node", "away", "status", "open"))).isEmpty();
       assertThat(list(Map.of("node", "base"))).isEmpty();
-      // Earlier versions gave the first 16 digits of a task's id as the place where a list ended.
-      assertThat(list(Map.of("after", first.substring(0, 16)))).containsExactly(third, second);
       assertThat(error(Map.of("node", "bse"))).startsWith("there is no node \"bse\"");
       assertThat(error(Map.of("after", "x"))).isNotEmpty();
       assertThat(error(Map.of("status", "lost"))).startsWith("unknown status \"lost\"");

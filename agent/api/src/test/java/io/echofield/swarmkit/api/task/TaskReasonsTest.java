@@ -97,7 +97,11 @@ class TaskReasonsTest {
     while (!node.core().ledger().index().advanceAll()) {
       // continues
     }
-    TaskSortKey place = node.core().ledger().index().sortKey(task.key()).orElseThrow();
+    TaskSortKey place =
+        node.core().ledger().index().page(TaskFilter.ALL, Optional.empty(), 1_000).stream()
+            .filter(one -> one.task().equals(task.key()))
+            .findFirst()
+            .orElseThrow();
     return JsonRecords.write(documents(node).rows(List.of(place), TaskFilter.ALL).get(0));
   }
 

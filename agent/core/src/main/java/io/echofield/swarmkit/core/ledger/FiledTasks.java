@@ -190,11 +190,6 @@ final class FiledTasks {
         });
   }
 
-  /** Returns a task's sort key; empty if the task is not in any file. */
-  Optional<TaskSortKey> sortKey(TaskKey key, long arrivals) {
-    return find(key, any -> true).map(found -> TaskSortKey.of(found.rows(), found.row(), arrivals));
-  }
-
   private record RowLocation(TaskFile file, TaskRows rows, int row) {}
 
   private Optional<RowLocation> find(TaskKey key, Predicate<TaskFile> mayHave) {

@@ -411,19 +411,6 @@ public final class TaskIndex {
         + filedTasks.count(test);
   }
 
-  /** Returns a task's sort key; empty if the task is unknown. */
-  public Optional<TaskSortKey> sortKey(TaskKey key) {
-    TaskRows rows = bucket(key).rows();
-    int row = rows.find(key);
-    long arrivals = source.arrivals.getAsLong();
-    Optional<TaskSortKey> sortKey =
-        row < 0
-            ? filedTasks.sortKey(key, arrivals)
-            : Optional.of(TaskSortKey.of(rows, row, arrivals));
-    restartIfDamaged();
-    return sortKey;
-  }
-
   /**
    * Returns the arrival number at which the status, holder or target of a task last changed. For a
    * task stored in a file, the result is an upper bound.

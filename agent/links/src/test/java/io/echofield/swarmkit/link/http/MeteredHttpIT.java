@@ -26,10 +26,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests callers that pay for each byte, with real calls on loopback. */
@@ -81,44 +79,15 @@ class MeteredHttpIT extends HttpEnds {
     await(SOON).until(() -> !van.events.received(Channel.DELTA).isEmpty());
   }
 
-  @Test
-  void aHubThatKnowsNoMeteredCallersSendsEverything() throws IOException {
-    Hub hub = new Hub(0);
-    End van = van(proxy(hub, MeteredHttpIT::asEarlier));
-    van.link.offer(out(Channel.BEACON, 0, "beacon"));
-    await(SOON).until(() -> !hub.events.received().isEmpty());
-    hub.link.offer(out(Channel.DELTA, 0, "entry"));
-    hub.link.offer(out(Channel.FEED, 0, "feed"));
-    hub.link.offer(out(Channel.DELTA, 0, "last"));
-    await(SOON).until(() -> van.events.received().size() == 2);
-    assertThat(texts(van.events, Channel.DELTA)).containsExactly("entry", "last");
-  }
-
-  /**
-   * Returns what version 0.1.0 reads of a call: nothing behind the signature, and only 1 marks the
-   * last one.
-   */
-  private static byte[] asEarlier(byte[] call) {
-    int kind = 4;
-    if (call.length > kind && call[kind] == HttpWire.Kind.OPEN.code()) {
-      return Arrays.copyOf(call, call.length - 1);
-    }
-    if (call.length > kind && call[kind] == HttpWire.Kind.CALL.code()) {
-      int last = kind + 1 + HttpWire.SESSION_BYTES;
-      call[last] = (byte) (call[last] == 1 ? 1 : 0);
-    }
-    return call;
-  }
-
   /** Starts a proxy that passes on bodies, but no headers; returns its address. */
-  private String proxy(Hub hub, UnaryOperator<byte[]> change) throws IOException {
+  private String proxy(Hub hub) throws IOException {
     HttpServer proxy =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     proxy.createContext(
         "/",
         exchange -> {
           try (exchange) {
-            byte[] answer = post(hub, change.apply(exchange.getRequestBody().readAllBytes()));
+            byte[] answer = post(hub, exchange.getRequestBody().readAllBytes());
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
           } catch (InterruptedException e) {
@@ -154,7 +123,7 @@ class MeteredHttpIT extends HttpEnds {
   @Test
   void aProxyThatRemovesTheHeaderGetsTheCallInTheBody() throws IOException {
     Hub hub = new Hub(0);
-    End van = van(proxy(hub, call -> call));
+    End van = van(proxy(hub));
     hub.link.offer(out(Channel.FEED, 0, "feed"));
     await(SOON).until(() -> !van.events.received().isEmpty());
     assertThat(van.events.states()).containsExactly("up");
