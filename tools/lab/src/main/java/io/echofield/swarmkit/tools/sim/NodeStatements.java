@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import static io.echofield.swarmkit.tools.sim.ScenarioException.validated;
 
+import io.echofield.swarmkit.core.health.OldestRelease;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -66,6 +67,7 @@ final class NodeStatements {
       node.maxAgeMillis = AGENT_MAX_AGE_MILLIS;
     }
     node.metered = s.word(2).equals("metered");
+    node.version = OldestRelease.VERSION; // Beacons then have the size of an agent's.
     simulation.add(s.word(1), node);
   }
 
