@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.wire.BulkCrypto;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +30,7 @@ public final class Hpke {
   private static final Bytes SUITE = ascii("HPKE").concat(Bytes.ofHex("002000010003"));
   private static final Bytes BASE_MODE = Bytes.ofHex("00");
 
-  /** HKDF takes this for an empty salt, which the JDK's HMAC would refuse (RFC 5869, 2.2). */
-  private static final Bytes NO_SALT = Bytes.copyOf(new byte[KEY_BYTES]);
+  private static final Bytes NO_SALT = Bytes.EMPTY;
 
   private final Bytes encapsulatedKey;
   private final SecretKeySpec key;
@@ -122,15 +120,13 @@ public final class Hpke {
 
   /** {@code LabeledExtract} of section 4. */
   private static Bytes extract(Bytes suite, Bytes salt, String label, Bytes material) {
-    return Hashes.hmac(salt, labelled(suite, label, material).toArray());
+    return Hkdf.extract(salt, labelled(suite, label, material));
   }
 
-  /** {@code LabeledExpand} of section 4, for at most one block of HKDF. */
+  /** {@code LabeledExpand} of section 4. */
   private static Bytes expand(Bytes suite, Bytes key, String label, Bytes info, int length) {
-    Bytes input = labelled(suite, label, info);
-    ByteBuffer block = ByteBuffer.allocate(Short.BYTES + input.size() + 1);
-    block.putShort((short) length).put(input.toArray()).put((byte) 1);
-    return Hashes.hmac(key, block.array()).slice(0, length);
+    Bytes prefix = Bytes.adopt(ByteBuffer.allocate(Short.BYTES).putShort((short) length).array());
+    return Hkdf.expand(key, prefix.concat(labelled(suite, label, info)), length);
   }
 
   private static Bytes labelled(Bytes suite, String label, Bytes input) {

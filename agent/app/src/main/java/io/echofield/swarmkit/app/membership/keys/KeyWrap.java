@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.Hkdf;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.X25519Keys;
 import java.nio.ByteBuffer;
@@ -27,6 +27,7 @@ public final class KeyWrap {
 
   private static final String DOMAIN = "echofield key wrap v1";
 
+  private static final int AES_KEY_BYTES = 32;
   private static final int NONCE_BYTES = 12;
 
   private KeyWrap() {}
@@ -79,19 +80,18 @@ public final class KeyWrap {
     return Secrets.aesGcm(mode, key, Bytes.copyOf(new byte[NONCE_BYTES]), Bytes.EMPTY, content);
   }
 
-  /** HKDF with the swarm id as salt and one block of output. */
+  /** HKDF with the swarm id as salt. */
   private static Bytes derive(
       Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member) {
-    Bytes extracted = Hashes.hmac(swarm.bytes(), shared.toArray());
     byte[] domain = DOMAIN.getBytes(StandardCharsets.US_ASCII);
     ByteBuffer info =
-        ByteBuffer.allocate(domain.length + 1 + Integer.BYTES + 2 * X25519Keys.KEY_BYTES + 1)
+        ByteBuffer.allocate(domain.length + 1 + Integer.BYTES + 2 * X25519Keys.KEY_BYTES)
             .put(domain)
             .put((byte) 0)
             .putInt(version)
             .put(sender.toArray())
-            .put(member.toArray())
-            .put((byte) 1);
-    return Hashes.hmac(extracted, info.array());
+            .put(member.toArray());
+    return Hkdf.expand(
+        Hkdf.extract(swarm.bytes(), shared), Bytes.adopt(info.array()), AES_KEY_BYTES);
   }
 }
