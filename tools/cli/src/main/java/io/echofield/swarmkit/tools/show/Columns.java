@@ -10,18 +10,9 @@ final class Columns {
   /** Marks the omitted part of a shortened text. */
   private static final String TRUNCATION_MARK = "~";
 
-  /** First and last code point of each range of wide characters, in ascending order. */
+  /** First and last code point of each range of wide characters other than emoji. */
   private static final int[][] WIDE_RANGES = {
     {0x1100, 0x115F},
-    {0x231A, 0x231B},
-    {0x23E9, 0x23EC},
-    {0x2614, 0x2615},
-    {0x2648, 0x2653},
-    {0x26A1, 0x26A1},
-    {0x2705, 0x2705},
-    {0x274C, 0x274C},
-    {0x2753, 0x2757},
-    {0x2795, 0x2797},
     {0x2E80, 0x303E},
     {0x3041, 0xA4CF},
     {0xA960, 0xA97F},
@@ -31,12 +22,13 @@ final class Columns {
     {0xFE30, 0xFE6F},
     {0xFF00, 0xFF60},
     {0xFFE0, 0xFFE6},
-    {0x1F300, 0x1F64F},
-    {0x1F680, 0x1F6FF},
-    {0x1F900, 0x1F9FF},
-    {0x1FA70, 0x1FAFF},
     {0x20000, 0x3FFFD}
   };
+
+  /** A flag is two of these letters, and takes two columns in all. */
+  private static final int FIRST_FLAG_LETTER = 0x1F1E6;
+
+  private static final int LAST_FLAG_LETTER = 0x1F1FF;
 
   private Columns() {}
 
@@ -51,6 +43,8 @@ final class Columns {
         || type == Character.ENCLOSING_MARK
         || type == Character.FORMAT) {
       return 0;
+    } else if (Character.isEmojiPresentation(codePoint)) {
+      return codePoint >= FIRST_FLAG_LETTER && codePoint <= LAST_FLAG_LETTER ? 1 : 2;
     }
     for (int[] range : WIDE_RANGES) {
       if (codePoint >= range[0] && codePoint <= range[1]) {

@@ -7,7 +7,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ColumnsTest {
   @ParameterizedTest
-  @CsvSource({"abc, 3", "Müll, 4", "e\u0301, 1", "海, 2", "a🚐b, 4", "'', 0"})
+  @CsvSource({
+    "abc, 3",
+    "Müll, 4",
+    "e\u0301, 1",
+    "海, 2",
+    "a🚐b, 4",
+    "✅, 2",
+    "⭐, 2",
+    "🟢, 2",
+    "🇩🇪, 2",
+    "©, 1",
+    "🌡, 1",
+    "'', 0"
+  })
   void charactersTakeZeroToTwoColumns(String text, int columns) {
     assertThat(Columns.of(text)).isEqualTo(columns);
   }
