@@ -11,8 +11,7 @@ import java.util.List;
  * Computes an upper bound for the size of writes in the journal, without encoding them.
  * WriteBytesTest compares the estimate with the real encoding. Has no side effects.
  */
-final class WriteBytes implements Write.Visitor<Long> {
-  private static final WriteBytes INSTANCE = new WriteBytes();
+final class WriteBytes {
 
   private static final long FRAME_BYTES = 64;
   private static final long ID_BYTES = 40;
@@ -26,58 +25,35 @@ final class WriteBytes implements Write.Visitor<Long> {
   static long of(List<Write> writes) {
     long bytes = 0;
     for (Write write : writes) {
-      bytes += FRAME_BYTES + write.accept(INSTANCE);
+      bytes += FRAME_BYTES + of(write);
     }
     return bytes;
   }
 
-  @Override
-  public Long append(Write.Append append) {
-    return (long) append.stored().entry().canonical().size();
+  private static long of(Write write) {
+    return switch (write) {
+      case Write.Append(var stored) -> stored.entry().canonical().size();
+      case Write.Live(_, var entries) -> ID_BYTES * entries.size();
+      case Write.Log(var state) -> ofLog(state);
+      case Write.PutPeer(var peer) ->
+          PEER_BYTES
+              + READING_BYTES * peer.report().map(HealthReport::readings).map(List::size).orElse(0);
+      case Write.Healing healing -> ofHealing(healing);
+      case Write.PutFloor(var stored) -> ID_BYTES + stored.floor().encode().size();
+      case Write.Remove(var arrivals) -> (long) Long.BYTES * arrivals.size();
+      case Write.Digest _, Write.Due _, Write.Cursor _, Write.ForgetPeer _, Write.Counter _ ->
+          ID_BYTES;
+    };
   }
 
-  @Override
-  public Long live(Write.Live live) {
-    return ID_BYTES * live.entries().size();
-  }
-
-  @Override
-  public Long log(Write.Log log) {
-    LogState state = log.state();
+  private static long ofLog(LogState state) {
     boolean hasTwoProofs = state.proof().isPresent() && !state.proof().equals(state.signature());
     return (hasTwoProofs ? 2 : 1) * PROOF_BYTES
         + ID_BYTES
         + RANGE_BYTES * state.held().ranges().size();
   }
 
-  @Override
-  public Long digest(Write.Digest digest) {
-    return ID_BYTES;
-  }
-
-  @Override
-  public Long due(Write.Due due) {
-    return ID_BYTES;
-  }
-
-  @Override
-  public Long cursor(Write.Cursor cursor) {
-    return ID_BYTES;
-  }
-
-  @Override
-  public Long putPeer(Write.PutPeer put) {
-    int readings = put.peer().report().map(HealthReport::readings).map(List::size).orElse(0);
-    return PEER_BYTES + READING_BYTES * readings;
-  }
-
-  @Override
-  public Long forgetPeer(Write.ForgetPeer forget) {
-    return ID_BYTES;
-  }
-
-  @Override
-  public Long healing(Write.Healing healing) {
+  private static long ofHealing(Write.Healing healing) {
     long bytes = ID_BYTES;
     for (EpisodeState episode : healing.state().episodes()) {
       bytes += PEER_BYTES + 3L * (episode.rule().length() + episode.text().length());
@@ -86,20 +62,5 @@ final class WriteBytes implements Write.Visitor<Long> {
       bytes += READING_BYTES + 3L * past.rule().length();
     }
     return bytes;
-  }
-
-  @Override
-  public Long counter(Write.Counter counter) {
-    return ID_BYTES;
-  }
-
-  @Override
-  public Long putFloor(Write.PutFloor put) {
-    return ID_BYTES + put.floor().floor().encode().size();
-  }
-
-  @Override
-  public Long remove(Write.Remove remove) {
-    return (long) Long.BYTES * remove.arrivals().size();
   }
 }

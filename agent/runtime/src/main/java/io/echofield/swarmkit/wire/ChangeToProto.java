@@ -12,101 +12,57 @@ import io.echofield.swarmkit.wire.v1.FloorInForce;
 import io.echofield.swarmkit.wire.v1.LiveOf;
 import io.echofield.swarmkit.wire.v1.Remove;
 import io.echofield.swarmkit.wire.v1.StoredLive;
+import java.util.List;
 
 /** Converts a write to a change of the journal. Has no side effects. */
-final class ChangeToProto implements Write.Visitor<Change> {
-  @Override
-  public Change append(Write.Append append) {
-    return Change.newBuilder()
-        .setAppend(
-            Append.newBuilder()
-                .setCanonical(Limits.proto(append.stored().entry().canonical()))
-                .setArrival(append.stored().arrival())
-                .setProven(append.stored().signatureValid()))
-        .build();
-  }
+final class ChangeToProto {
+  private ChangeToProto() {}
 
-  @Override
-  public Change live(Write.Live live) {
-    byte[] ids = new byte[live.entries().size() * EntryId.BYTES];
-    for (int i = 0; i < live.entries().size(); i++) {
-      live.entries().get(i).bytes().copyTo(ids, i * EntryId.BYTES);
+  static Change of(Write write) {
+    Change.Builder change = Change.newBuilder();
+    switch (write) {
+      case Write.Append(var stored) ->
+          change.setAppend(
+              Append.newBuilder()
+                  .setCanonical(Limits.proto(stored.entry().canonical()))
+                  .setArrival(stored.arrival())
+                  .setProven(stored.signatureValid()));
+      case Write.Live(var task, var entries) ->
+          change.setLive(
+              LiveOf.newBuilder().setTask(Limits.proto(task.bytes())).setEntries(joined(entries)));
+      case Write.Log(var state) -> change.setLog(StateWire.toProto(state));
+      case Write.Digest(var live) ->
+          change.setDigest(
+              StoredLive.newBuilder()
+                  .setCount(live.count())
+                  .setSum(Limits.proto(live.sum().bytes())));
+      case Write.Due(var task, var due) ->
+          change.setDue(Due.newBuilder().setTask(Limits.proto(task.bytes())).setDue(due));
+      case Write.Cursor(var link, var arrival) ->
+          change.setCursor(Cursor.newBuilder().setLink(link.text()).setArrival(arrival));
+      case Write.PutPeer(var peer) -> change.setPutPeer(StateWire.toProto(peer));
+      case Write.ForgetPeer(var author) -> change.setForgetPeer(Limits.proto(author.bytes()));
+      case Write.Counter(var name, var value) ->
+          change.setCounter(Counter.newBuilder().setName(name(name)).setValue(value));
+      case Write.Healing(var state) -> change.setHealing(HealingWire.toProto(state));
+      case Write.PutFloor(var stored) ->
+          change.setFloor(
+              FloorInForce.newBuilder()
+                  .setFloor(Limits.proto(stored.floor().encode()))
+                  .setArrivals(stored.arrivals())
+                  .setDoubtedAfter(stored.unconfirmedAfter()));
+      case Write.Remove(var arrivals) ->
+          change.setRemove(Remove.newBuilder().addAllArrivals(arrivals));
     }
-    return Change.newBuilder()
-        .setLive(
-            LiveOf.newBuilder()
-                .setTask(Limits.proto(live.task().bytes()))
-                .setEntries(ByteString.copyFrom(ids)))
-        .build();
+    return change.build();
   }
 
-  @Override
-  public Change log(Write.Log log) {
-    return Change.newBuilder().setLog(StateWire.toProto(log.state())).build();
-  }
-
-  @Override
-  public Change digest(Write.Digest digest) {
-    return Change.newBuilder()
-        .setDigest(
-            StoredLive.newBuilder()
-                .setCount(digest.live().count())
-                .setSum(Limits.proto(digest.live().sum().bytes())))
-        .build();
-  }
-
-  @Override
-  public Change due(Write.Due due) {
-    return Change.newBuilder()
-        .setDue(Due.newBuilder().setTask(Limits.proto(due.task().bytes())).setDue(due.due()))
-        .build();
-  }
-
-  @Override
-  public Change cursor(Write.Cursor cursor) {
-    return Change.newBuilder()
-        .setCursor(Cursor.newBuilder().setLink(cursor.link().text()).setArrival(cursor.arrival()))
-        .build();
-  }
-
-  @Override
-  public Change putPeer(Write.PutPeer putPeer) {
-    return Change.newBuilder().setPutPeer(StateWire.toProto(putPeer.peer())).build();
-  }
-
-  @Override
-  public Change forgetPeer(Write.ForgetPeer forgetPeer) {
-    return Change.newBuilder().setForgetPeer(Limits.proto(forgetPeer.author().bytes())).build();
-  }
-
-  @Override
-  public Change counter(Write.Counter counter) {
-    return Change.newBuilder()
-        .setCounter(Counter.newBuilder().setName(name(counter.name())).setValue(counter.value()))
-        .build();
-  }
-
-  @Override
-  public Change healing(Write.Healing healing) {
-    return Change.newBuilder().setHealing(HealingWire.toProto(healing.state())).build();
-  }
-
-  @Override
-  public Change putFloor(Write.PutFloor put) {
-    return Change.newBuilder()
-        .setFloor(
-            FloorInForce.newBuilder()
-                .setFloor(Limits.proto(put.floor().floor().encode()))
-                .setArrivals(put.floor().arrivals())
-                .setDoubtedAfter(put.floor().unconfirmedAfter()))
-        .build();
-  }
-
-  @Override
-  public Change remove(Write.Remove remove) {
-    return Change.newBuilder()
-        .setRemove(Remove.newBuilder().addAllArrivals(remove.arrivals()))
-        .build();
+  private static ByteString joined(List<EntryId> entries) {
+    byte[] ids = new byte[entries.size() * EntryId.BYTES];
+    for (int i = 0; i < entries.size(); i++) {
+      entries.get(i).bytes().copyTo(ids, i * EntryId.BYTES);
+    }
+    return ByteString.copyFrom(ids);
   }
 
   static Counter.Name name(Write.Counter.Name name) {

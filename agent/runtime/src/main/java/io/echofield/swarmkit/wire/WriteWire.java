@@ -25,8 +25,7 @@ public final class WriteWire {
 
   public Bytes encode(List<Write> writes) {
     Batch.Builder batch = Batch.newBuilder();
-    ChangeToProto change = new ChangeToProto();
-    writes.forEach(write -> batch.addChanges(write.accept(change)));
+    writes.forEach(write -> batch.addChanges(ChangeToProto.of(write)));
     return Bytes.copyOf(batch.build().toByteArray());
   }
 

@@ -39,7 +39,7 @@ public final class MemoryStore implements NodeStore {
   private final SortedMap<LinkName, Long> cursors = new TreeMap<>();
   private final SortedMap<Author, Peer> peers = new TreeMap<>();
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
-  private final Applier applier = new Applier();
+
   private LiveDigest digest = LiveDigest.EMPTY;
   private HealingState healing = HealingState.EMPTY;
   private StoredFloor floor = StoredFloor.NONE;
@@ -95,9 +95,7 @@ public final class MemoryStore implements NodeStore {
         check.live(live);
       }
     }
-    for (Write write : writes) {
-      write.accept(applier);
-    }
+    writes.forEach(this::apply);
   }
 
   @Override
@@ -146,76 +144,21 @@ public final class MemoryStore implements NodeStore {
     }
   }
 
-  /** Applies one write; the result is unused. */
-  private final class Applier implements Write.Visitor<Boolean> {
-    @Override
-    public Boolean append(Write.Append append) {
-      ledger.append(append.stored());
-      return true;
-    }
-
-    @Override
-    public Boolean live(Write.Live live) {
-      ledger.live(live.task(), new ArrayList<>(live.entries()));
-      return true;
-    }
-
-    @Override
-    public Boolean log(Write.Log log) {
-      logs.put(log.state().log(), log.state());
-      return true;
-    }
-
-    @Override
-    public Boolean digest(Write.Digest newer) {
-      digest = newer.live();
-      return true;
-    }
-
-    @Override
-    public Boolean due(Write.Due changed) {
-      return changed.due() ? due.add(changed.task()) : due.remove(changed.task());
-    }
-
-    @Override
-    public Boolean cursor(Write.Cursor cursor) {
-      cursors.put(cursor.link(), cursor.arrival());
-      return true;
-    }
-
-    @Override
-    public Boolean putPeer(Write.PutPeer put) {
-      peers.put(put.peer().author(), put.peer());
-      return true;
-    }
-
-    @Override
-    public Boolean forgetPeer(Write.ForgetPeer forget) {
-      return peers.remove(forget.author()) != null;
-    }
-
-    @Override
-    public Boolean putFloor(Write.PutFloor put) {
-      floor = put.floor();
-      return true;
-    }
-
-    @Override
-    public Boolean remove(Write.Remove remove) {
-      remove.arrivals().forEach(ledger::remove);
-      return true;
-    }
-
-    @Override
-    public Boolean healing(Write.Healing newer) {
-      healing = newer.state();
-      return true;
-    }
-
-    @Override
-    public Boolean counter(Write.Counter counter) {
-      counters.put(counter.name(), counter.value());
-      return true;
+  private void apply(Write write) {
+    switch (write) {
+      case Write.Append(var stored) -> ledger.append(stored);
+      case Write.Live(var task, var entries) -> ledger.live(task, new ArrayList<>(entries));
+      case Write.Log(var state) -> logs.put(state.log(), state);
+      case Write.Digest(var live) -> digest = live;
+      case Write.Due(var task, var isDue) when isDue -> due.add(task);
+      case Write.Due(var task, _) -> due.remove(task);
+      case Write.Cursor(var link, var arrival) -> cursors.put(link, arrival);
+      case Write.PutPeer(var peer) -> peers.put(peer.author(), peer);
+      case Write.ForgetPeer(var author) -> peers.remove(author);
+      case Write.PutFloor(var stored) -> floor = stored;
+      case Write.Remove(var arrivals) -> arrivals.forEach(ledger::remove);
+      case Write.Healing(var state) -> healing = state;
+      case Write.Counter(var name, var value) -> counters.put(name, value);
     }
   }
 }

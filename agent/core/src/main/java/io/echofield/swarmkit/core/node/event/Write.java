@@ -14,43 +14,8 @@ import java.util.List;
 
 /** One durable change, in the order in which it must be applied. */
 public sealed interface Write {
-  /** Calls the visitor's method for this type of write. */
-  <R> R accept(Visitor<R> visitor);
-
-  /** Visitor with one method per write type. */
-  interface Visitor<R> {
-    R append(Append append);
-
-    R live(Live live);
-
-    R log(Log log);
-
-    R digest(Digest digest);
-
-    R due(Due due);
-
-    R cursor(Cursor cursor);
-
-    R putPeer(PutPeer putPeer);
-
-    R forgetPeer(ForgetPeer forgetPeer);
-
-    R counter(Counter counter);
-
-    R healing(Healing healing);
-
-    R putFloor(PutFloor putFloor);
-
-    R remove(Remove remove);
-  }
-
   /** A new entry with its arrival number. */
-  record Append(StoredEntry stored) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.append(this);
-    }
-  }
+  record Append(StoredEntry stored) implements Write {}
 
   /**
    * The entries that determine a task's state, replacing the previous list; all of them are stored.
@@ -59,86 +24,36 @@ public sealed interface Write {
     public Live {
       entries = List.copyOf(entries);
     }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.live(this);
-    }
   }
 
   /** Which entries of a log are stored, replacing the previous state. */
-  record Log(LogState state) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.log(this);
-    }
-  }
+  record Log(LogState state) implements Write {}
 
   /** The digest of the live set, replacing the previous one. */
-  record Digest(LiveDigest live) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.digest(this);
-    }
-  }
+  record Digest(LiveDigest live) implements Write {}
 
   /** Whether a task is due on this node. All due tasks are restored at the next start. */
-  record Due(TaskKey task, boolean due) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.due(this);
-    }
-  }
+  record Due(TaskKey task, boolean due) implements Write {}
 
   /** The arrival number up to which a link's outbox is confirmed. */
-  record Cursor(LinkName link, long arrival) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.cursor(this);
-    }
-  }
+  record Cursor(LinkName link, long arrival) implements Write {}
 
   /** Stores a peer's record, replacing the previous record. */
-  record PutPeer(Peer peer) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.putPeer(this);
-    }
-  }
+  record PutPeer(Peer peer) implements Write {}
 
   /** Removes a peer's record. */
-  record ForgetPeer(Author author) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.forgetPeer(this);
-    }
-  }
+  record ForgetPeer(Author author) implements Write {}
 
   /** The state of this node's remediation rules, replacing the previous one. */
-  record Healing(HealingState state) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.healing(this);
-    }
-  }
+  record Healing(HealingState state) implements Write {}
 
   /** The floor in force, replacing the previous one. */
-  record PutFloor(StoredFloor floor) implements Write {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.putFloor(this);
-    }
-  }
+  record PutFloor(StoredFloor floor) implements Write {}
 
   /** Removes pruned entries. The same batch takes them out of the live lists. */
   record Remove(List<Long> arrivals) implements Write {
     public Remove {
       arrivals = List.copyOf(arrivals);
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.remove(this);
     }
   }
 
@@ -160,11 +75,6 @@ public sealed interface Write {
       NONCE,
       /** The nonce of the previous record; 0 if there may have been none. */
       NONCE_BEFORE
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.counter(this);
     }
   }
 }

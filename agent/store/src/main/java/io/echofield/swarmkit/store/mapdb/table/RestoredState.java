@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the state table into the objects that the core keeps in heap. */
-public final class RestoredState implements Write.Visitor<Boolean> {
+public final class RestoredState {
   private final List<LogState> logs = new ArrayList<>();
   private final List<TaskKey> due = new ArrayList<>();
   private final SortedMap<LinkName, Long> cursors = new TreeMap<>();
@@ -45,7 +45,7 @@ public final class RestoredState implements Write.Visitor<Boolean> {
               reason ->
                   new UncheckedIOException(
                       new IOException("the state of the node cannot be read: " + reason)))
-          .forEach(write -> write.accept(collected));
+          .forEach(collected::add);
     }
     return new Restored(
         collected.logs,
@@ -59,68 +59,22 @@ public final class RestoredState implements Write.Visitor<Boolean> {
         collected.floor);
   }
 
-  @Override
-  public Boolean append(Write.Append append) {
-    throw new IllegalStateException("unexpected ledger entry in the state table");
-  }
-
-  @Override
-  public Boolean live(Write.Live decided) {
-    throw new IllegalStateException("unexpected live list in the state table");
-  }
-
-  @Override
-  public Boolean log(Write.Log log) {
-    return logs.add(log.state());
-  }
-
-  @Override
-  public Boolean digest(Write.Digest digest) {
-    live = digest.live();
-    return true;
-  }
-
-  @Override
-  public Boolean due(Write.Due task) {
-    return due.add(task.task());
-  }
-
-  @Override
-  public Boolean cursor(Write.Cursor cursor) {
-    cursors.put(cursor.link(), cursor.arrival());
-    return true;
-  }
-
-  @Override
-  public Boolean putPeer(Write.PutPeer putPeer) {
-    return peers.add(putPeer.peer());
-  }
-
-  @Override
-  public Boolean forgetPeer(Write.ForgetPeer forgetPeer) {
-    throw new IllegalStateException("unexpected removal in the state table");
-  }
-
-  @Override
-  public Boolean healing(Write.Healing written) {
-    healing = written.state();
-    return true;
-  }
-
-  @Override
-  public Boolean counter(Write.Counter counter) {
-    counters.put(counter.name(), counter.value());
-    return true;
-  }
-
-  @Override
-  public Boolean putFloor(Write.PutFloor put) {
-    floor = put.floor();
-    return true;
-  }
-
-  @Override
-  public Boolean remove(Write.Remove remove) {
-    throw new IllegalStateException("unexpected ledger entry in the state table");
+  private void add(Write write) {
+    switch (write) {
+      case Write.Log(var state) -> logs.add(state);
+      case Write.Digest(var digest) -> live = digest;
+      case Write.Due(var task, _) -> due.add(task);
+      case Write.Cursor(var link, var arrival) -> cursors.put(link, arrival);
+      case Write.PutPeer(var peer) -> peers.add(peer);
+      case Write.Healing(var state) -> healing = state;
+      case Write.Counter(var name, var value) -> counters.put(name, value);
+      case Write.PutFloor(var stored) -> floor = stored;
+      case Write.Append _, Write.Remove _ ->
+          throw new IllegalStateException("unexpected ledger entry in the state table");
+      case Write.Live _ ->
+          throw new IllegalStateException("unexpected live list in the state table");
+      case Write.ForgetPeer _ ->
+          throw new IllegalStateException("unexpected removal in the state table");
+    }
   }
 }

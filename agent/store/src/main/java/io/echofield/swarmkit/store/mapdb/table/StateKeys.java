@@ -9,69 +9,22 @@ import java.util.Optional;
  * Returns the key of the state table that a write replaces: one letter for the kind, then the
  * subject. Entries and live lists have their own tables, so they have no such key.
  */
-final class StateKeys implements Write.Visitor<Optional<Bytes>> {
-  static final StateKeys INSTANCE = new StateKeys();
-
+final class StateKeys {
   private StateKeys() {}
 
-  @Override
-  public Optional<Bytes> append(Write.Append append) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<Bytes> live(Write.Live live) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<Bytes> log(Write.Log log) {
-    return key('l', log.state().log().key());
-  }
-
-  @Override
-  public Optional<Bytes> digest(Write.Digest digest) {
-    return key('v', Bytes.EMPTY);
-  }
-
-  @Override
-  public Optional<Bytes> due(Write.Due due) {
-    return key('d', due.task().bytes());
-  }
-
-  @Override
-  public Optional<Bytes> cursor(Write.Cursor cursor) {
-    return key('o', text(cursor.link().text()));
-  }
-
-  @Override
-  public Optional<Bytes> putPeer(Write.PutPeer putPeer) {
-    return key('p', putPeer.peer().author().bytes());
-  }
-
-  @Override
-  public Optional<Bytes> forgetPeer(Write.ForgetPeer forgetPeer) {
-    return key('p', forgetPeer.author().bytes());
-  }
-
-  @Override
-  public Optional<Bytes> counter(Write.Counter counter) {
-    return key('n', text(counter.name().name()));
-  }
-
-  @Override
-  public Optional<Bytes> healing(Write.Healing healing) {
-    return key('h', Bytes.EMPTY);
-  }
-
-  @Override
-  public Optional<Bytes> putFloor(Write.PutFloor putFloor) {
-    return key('f', Bytes.EMPTY);
-  }
-
-  @Override
-  public Optional<Bytes> remove(Write.Remove remove) {
-    return Optional.empty();
+  static Optional<Bytes> of(Write write) {
+    return switch (write) {
+      case Write.Append _, Write.Live _, Write.Remove _ -> Optional.empty();
+      case Write.Log(var state) -> key('l', state.log().key());
+      case Write.Digest _ -> key('v', Bytes.EMPTY);
+      case Write.Due(var task, _) -> key('d', task.bytes());
+      case Write.Cursor(var link, _) -> key('o', text(link.text()));
+      case Write.PutPeer(var peer) -> key('p', peer.author().bytes());
+      case Write.ForgetPeer(var author) -> key('p', author.bytes());
+      case Write.Counter(var counter, _) -> key('n', text(counter.name()));
+      case Write.Healing _ -> key('h', Bytes.EMPTY);
+      case Write.PutFloor _ -> key('f', Bytes.EMPTY);
+    };
   }
 
   private static Optional<Bytes> key(char kind, Bytes subject) {

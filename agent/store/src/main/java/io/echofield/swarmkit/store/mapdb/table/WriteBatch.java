@@ -68,7 +68,7 @@ public final class WriteBatch {
               liveWrite.task(), arrivals(liveWrite, arrivalByNewId, tables, policy));
         }
         default -> {
-          Bytes key = write.accept(StateKeys.INSTANCE).orElseThrow();
+          Bytes key = StateKeys.of(write).orElseThrow();
           batch.stateWriteByKey.put(key, write);
         }
       }
