@@ -20,15 +20,29 @@ import io.echofield.swarmkit.wire.v1.Spec;
  * Sets the body field of a new entry. Ranges are not checked here: the composer decodes its result.
  * A number that does not fit its field causes an {@link IllegalArgumentException}.
  */
-final class BodyToProto implements Body.Visitor<Entry.Builder> {
-  private final Entry.Builder entry;
+final class BodyToProto {
+  private BodyToProto() {}
 
-  BodyToProto(Entry.Builder entry) {
-    this.entry = entry;
+  static Entry.Builder set(Entry.Builder entry, Body body) {
+    return switch (body) {
+      case Body.Create create -> entry.setCreate(create(create));
+      case Body.Edit(var spec) -> entry.setEdit(Edit.newBuilder().setSpec(spec(spec)));
+      case Body.Life(var gen, var term, var phase, var reason) ->
+          entry.setLife(
+              Life.newBuilder().setGen(gen).setTerm(term).setPhase(phase(phase)).setReason(reason));
+      case Body.Cancel(var gen, var reason) ->
+          entry.setCancel(Cancel.newBuilder().setGen(gen).setReason(reason));
+      case Body.Reopen(var gen) -> entry.setReopen(Reopen.newBuilder().setGen(gen));
+      case Body.Approve(var gen) -> entry.setApprove(Approve.newBuilder().setGen(gen));
+      case Body.Note(var text) -> entry.setNote(Note.newBuilder().setText(text));
+      case Body.Result(var gen, var term, var text) ->
+          entry.setResult(Result.newBuilder().setGen(gen).setTerm(term).setText(text));
+      case Body.EpochStart start -> entry.setEpochStart(epochStart(start));
+      case Body.RosterItem roster -> entry.setRoster(RosterWire.toProto(roster));
+    };
   }
 
-  @Override
-  public Entry.Builder create(Body.Create create) {
+  private static Create.Builder create(Body.Create create) {
     Create.Builder body =
         Create.newBuilder()
             .setSalt(Limits.proto(create.salt()))
@@ -39,52 +53,10 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
             .addAllLabels(create.labels())
             .setAfter(Limits.proto(create.after()));
     create.target().ifPresent(target -> body.setTarget(Limits.proto(target.bytes())));
-    return entry.setCreate(body);
+    return body;
   }
 
-  @Override
-  public Entry.Builder edit(Body.Edit edit) {
-    return entry.setEdit(Edit.newBuilder().setSpec(spec(edit.spec())));
-  }
-
-  @Override
-  public Entry.Builder phaseChangeOf(Body.Life life) {
-    return entry.setLife(
-        Life.newBuilder()
-            .setGen(life.gen())
-            .setTerm(life.term())
-            .setPhase(phase(life.phase()))
-            .setReason(life.reason()));
-  }
-
-  @Override
-  public Entry.Builder cancel(Body.Cancel cancel) {
-    return entry.setCancel(Cancel.newBuilder().setGen(cancel.gen()).setReason(cancel.reason()));
-  }
-
-  @Override
-  public Entry.Builder reopen(Body.Reopen reopen) {
-    return entry.setReopen(Reopen.newBuilder().setGen(reopen.gen()));
-  }
-
-  @Override
-  public Entry.Builder approve(Body.Approve approve) {
-    return entry.setApprove(Approve.newBuilder().setGen(approve.gen()));
-  }
-
-  @Override
-  public Entry.Builder note(Body.Note note) {
-    return entry.setNote(Note.newBuilder().setText(note.text()));
-  }
-
-  @Override
-  public Entry.Builder result(Body.Result result) {
-    return entry.setResult(
-        Result.newBuilder().setGen(result.gen()).setTerm(result.term()).setText(result.text()));
-  }
-
-  @Override
-  public Entry.Builder epochStart(Body.EpochStart start) {
+  private static EpochStart.Builder epochStart(Body.EpochStart start) {
     EpochStart.Builder body = EpochStart.newBuilder().setCause(cause(start.cause()));
     for (Body.EpochStart.EarlierEpoch earlier : start.earlier()) {
       body.addEarlier(
@@ -92,12 +64,7 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
               .setEpoch(earlier.epoch())
               .setSeq(Limits.uint32(earlier.seq(), "seq")));
     }
-    return entry.setEpochStart(body);
-  }
-
-  @Override
-  public Entry.Builder roster(Body.RosterItem roster) {
-    return entry.setRoster(RosterWire.toProto(roster));
+    return body;
   }
 
   static Spec.Builder spec(io.echofield.swarmkit.core.ledger.Spec spec) {

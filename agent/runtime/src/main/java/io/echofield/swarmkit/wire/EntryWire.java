@@ -119,6 +119,6 @@ public final class EntryWire implements EntryCodec {
             .setGroup(draft.group())
             .setTask(Limits.proto(draft.task()))
             .setHlc(draft.hlc().bits());
-    return Bytes.copyOf(draft.body().accept(new BodyToProto(rest)).build().toByteArray());
+    return Bytes.copyOf(BodyToProto.set(rest, draft.body()).build().toByteArray());
   }
 }

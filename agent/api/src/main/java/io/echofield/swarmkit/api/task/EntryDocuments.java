@@ -46,7 +46,7 @@ public final class EntryDocuments {
   }
 
   Remark remark(Entry entry) {
-    Description description = entry.body().accept(new Describer());
+    Description description = describe(entry.body());
     return new Remark(
         Documents.time(entry.hlc().wallMillis()),
         names.forJson(entry.author()),
@@ -72,61 +72,31 @@ public final class EntryDocuments {
     }
   }
 
-  private final class Describer implements Body.Visitor<Description> {
-    @Override
-    public Description create(Body.Create create) {
-      return new Description(
-          "create", create.action() + " on " + create.target().map(names::forJson).orElse("any"));
-    }
+  private Description describe(Body body) {
+    return switch (body) {
+      case Body.Create create ->
+          new Description(
+              "create",
+              create.action() + " on " + create.target().map(names::forJson).orElse("any"));
+      case Body.Edit(var spec) -> new Description("edit", "version " + spec.version());
+      case Body.Life life -> describePhaseChange(life);
+      case Body.Cancel(_, var reason) -> new Description("cancel", reason);
+      case Body.Reopen(var gen) -> new Description("reopen", "gen " + gen, "");
+      case Body.Approve(var gen) -> new Description("approve", "gen " + gen, "");
+      case Body.Note(var text) ->
+          new Description("note", text, TaskSentences.formatNote(text, names));
+      case Body.Result result -> new Description("result", result.text());
+      case Body.EpochStart(_, var cause) ->
+          new Description("epoch-start", cause.name().toLowerCase(Locale.ROOT));
+      case Body.RosterItem roster -> new Description("roster", "version " + roster.version());
+    };
+  }
 
-    @Override
-    public Description edit(Body.Edit edit) {
-      return new Description("edit", "version " + edit.spec().version());
-    }
-
-    @Override
-    public Description phaseChangeOf(Body.Life life) {
-      String attempt = "gen " + life.gen() + " term " + life.term();
-      String kind = life.phase().name().toLowerCase(Locale.ROOT);
-      return new Description(
-          kind,
-          life.reason().isEmpty() ? attempt : attempt + ": " + life.reason(),
-          RepairNote.toDisplayText(life.reason()));
-    }
-
-    @Override
-    public Description cancel(Body.Cancel cancel) {
-      return new Description("cancel", cancel.reason());
-    }
-
-    @Override
-    public Description reopen(Body.Reopen reopen) {
-      return new Description("reopen", "gen " + reopen.gen(), "");
-    }
-
-    @Override
-    public Description approve(Body.Approve approve) {
-      return new Description("approve", "gen " + approve.gen(), "");
-    }
-
-    @Override
-    public Description note(Body.Note note) {
-      return new Description("note", note.text(), TaskSentences.formatNote(note.text(), names));
-    }
-
-    @Override
-    public Description result(Body.Result result) {
-      return new Description("result", result.text());
-    }
-
-    @Override
-    public Description epochStart(Body.EpochStart epochStart) {
-      return new Description("epoch-start", epochStart.cause().name().toLowerCase(Locale.ROOT));
-    }
-
-    @Override
-    public Description roster(Body.RosterItem roster) {
-      return new Description("roster", "version " + roster.version());
-    }
+  private static Description describePhaseChange(Body.Life life) {
+    String attempt = "gen " + life.gen() + " term " + life.term();
+    return new Description(
+        life.phase().name().toLowerCase(Locale.ROOT),
+        life.reason().isEmpty() ? attempt : attempt + ": " + life.reason(),
+        RepairNote.toDisplayText(life.reason()));
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Describes the entries of a task's history as sentences, each in the context of the earlier ones.
  * Use one instance per history.
  */
-final class TaskSentences implements Body.Visitor<String> {
+final class TaskSentences {
   private final NodeNames names;
 
   /** The last entry that claimed, ran or ended the task; empty after a release. */
@@ -33,7 +33,22 @@ final class TaskSentences implements Body.Visitor<String> {
   String describe(Entry next) {
     entry = next;
     author = next.author();
-    return withFullStop(names.of(author) + " " + next.body().accept(this));
+    return withFullStop(names.of(author) + " " + describeBody(next.body()));
+  }
+
+  private String describeBody(Body body) {
+    return switch (body) {
+      case Body.Create create -> describeCreation(create);
+      case Body.Edit edit -> describeEdit(edit);
+      case Body.Life life -> describePhaseChange(life);
+      case Body.Cancel(_, var reason) -> "cancelled it" + Texts.afterColon(reason);
+      case Body.Reopen _ -> "reopened it";
+      case Body.Approve _ -> "approved it";
+      case Body.Note(var text) -> "noted" + Texts.afterColon(formatNote(text, names));
+      case Body.Result result -> "reported" + Texts.afterColon(result.text());
+      case Body.EpochStart _ -> "started a new log";
+      case Body.RosterItem _ -> "changed the members";
+    };
   }
 
   /** Adds a full stop, unless the text ends with punctuation. */
@@ -41,8 +56,7 @@ final class TaskSentences implements Body.Visitor<String> {
     return text.matches("(?s).*[.!?]") ? text : text + ".";
   }
 
-  @Override
-  public String create(Body.Create create) {
+  private String describeCreation(Body.Create create) {
     attemptsMax = create.spec().attemptsMax();
     String labels = String.join(" and ", create.labels());
     String anybody = labels.isEmpty() ? "any node" : "any node with " + labels;
@@ -51,15 +65,13 @@ final class TaskSentences implements Body.Visitor<String> {
     return "added it for " + whom;
   }
 
-  @Override
-  public String edit(Body.Edit edit) {
+  private String describeEdit(Body.Edit edit) {
     boolean again = edit.spec().attemptsMax() > attemptsMax;
     attemptsMax = edit.spec().attemptsMax();
     return again ? "allowed one more attempt" : "changed it";
   }
 
-  @Override
-  public String phaseChangeOf(Body.Life life) {
+  private String describePhaseChange(Body.Life life) {
     Optional<Entry> last = lastLifecycleEntry;
     lastLifecycleEntry = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
     return switch (life.phase()) {
@@ -104,41 +116,6 @@ final class TaskSentences implements Body.Visitor<String> {
         .map(earlier -> (Body.Life) earlier.body())
         .filter(earlier -> earlier.gen() == life.gen() && earlier.term() < life.term())
         .isPresent();
-  }
-
-  @Override
-  public String cancel(Body.Cancel cancel) {
-    return "cancelled it" + Texts.afterColon(cancel.reason());
-  }
-
-  @Override
-  public String reopen(Body.Reopen reopen) {
-    return "reopened it";
-  }
-
-  @Override
-  public String approve(Body.Approve approve) {
-    return "approved it";
-  }
-
-  @Override
-  public String note(Body.Note note) {
-    return "noted" + Texts.afterColon(formatNote(note.text(), names));
-  }
-
-  @Override
-  public String result(Body.Result result) {
-    return "reported" + Texts.afterColon(result.text());
-  }
-
-  @Override
-  public String epochStart(Body.EpochStart epochStart) {
-    return "started a new log";
-  }
-
-  @Override
-  public String roster(Body.RosterItem roster) {
-    return "changed the members";
   }
 
   /**

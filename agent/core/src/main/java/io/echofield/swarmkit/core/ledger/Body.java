@@ -20,9 +20,6 @@ public sealed interface Body {
   /** Maximum length of a note, a result or a parameter value, in UTF-8 bytes. */
   int TEXT_BYTES_MAX = 512;
 
-  /** Calls the visitor's method for this kind of body. */
-  <R> R accept(Visitor<R> visitor);
-
   /** Returns whether an entry with this body has effect only with a valid signature of its own. */
   default boolean requiresSignature() {
     return true;
@@ -31,29 +28,6 @@ public sealed interface Body {
   /** Returns whether this body creates a task or changes its phase. */
   default boolean isTaskLifecycle() {
     return this instanceof Create || this instanceof Life;
-  }
-
-  /** A visitor with one method for each kind of entry body. */
-  interface Visitor<R> {
-    R create(Create create);
-
-    R edit(Edit edit);
-
-    R phaseChangeOf(Life life);
-
-    R cancel(Cancel cancel);
-
-    R reopen(Reopen reopen);
-
-    R approve(Approve approve);
-
-    R note(Note note);
-
-    R result(Result result);
-
-    R epochStart(EpochStart epochStart);
-
-    R roster(RosterItem roster);
   }
 
   /**
@@ -75,20 +49,10 @@ public sealed interface Body {
     public Create {
       labels = List.copyOf(labels);
     }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.create(this);
-    }
   }
 
   /** A new version of a task's spec. */
-  record Edit(Spec spec) implements Body {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.edit(this);
-    }
-  }
+  record Edit(Spec spec) implements Body {}
 
   /** A step of a task: its author has reached this phase in this generation and term. */
   record Life(int gen, int term, Phase phase, String reason) implements Body {
@@ -99,47 +63,22 @@ public sealed interface Body {
     public boolean requiresSignature() {
       return false;
     }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.phaseChangeOf(this);
-    }
   }
 
   /** Permanently cancels one generation of a task. */
-  record Cancel(int gen, String reason) implements Body {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.cancel(this);
-    }
-  }
+  record Cancel(int gen, String reason) implements Body {}
 
   /** Reopens a task, which begins a new generation. */
-  record Reopen(int gen) implements Body {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.reopen(this);
-    }
-  }
+  record Reopen(int gen) implements Body {}
 
   /** Approves a generation, where tasks need approval. */
-  record Approve(int gen) implements Body {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.approve(this);
-    }
-  }
+  record Approve(int gen) implements Body {}
 
   /** A free-text note on a task. */
   record Note(String text) implements Body {
     @Override
     public boolean requiresSignature() {
       return false;
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.note(this);
     }
   }
 
@@ -148,11 +87,6 @@ public sealed interface Body {
     @Override
     public boolean requiresSignature() {
       return false;
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.result(this);
     }
   }
 
@@ -171,11 +105,6 @@ public sealed interface Body {
       return false;
     }
 
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.epochStart(this);
-    }
-
     /** One of the author's earlier log epochs, with its last known sequence number. */
     public record EarlierEpoch(int epoch, long seq) {}
 
@@ -191,10 +120,6 @@ public sealed interface Body {
 
   /** One item of a roster version; {@code items}: the number of items in this version. */
   record RosterItem(int version, int items, Item item) implements Body {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.roster(this);
-    }
 
     /** The content of a roster item. */
     public sealed interface Item {}

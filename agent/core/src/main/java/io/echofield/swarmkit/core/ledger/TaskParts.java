@@ -51,7 +51,16 @@ final class TaskParts {
   }
 
   void add(StoredEntry stored) {
-    stored.entry().body().accept(new Adder(stored));
+    Entry entry = stored.entry();
+    switch (entry.body()) {
+      case Body.Edit edit -> addEdit(stored, edit.spec().version());
+      case Body.Life life -> addPhaseChange(entry, life);
+      case Body.Cancel _ -> cancel = isAuthorised(stored) ? laterOf(entry, cancel) : cancel;
+      case Body.Reopen _ -> reopen = isAuthorised(stored) ? laterOf(entry, reopen) : reopen;
+      case Body.Approve _ -> approval = isAuthorised(stored) ? laterOf(entry, approval) : approval;
+      case Body.Note _, Body.Result _ -> remarks.put(entry.id(), entry);
+      case Body.Create _, Body.EpochStart _, Body.RosterItem _ -> {}
+    }
   }
 
   TaskView view(boolean accepted, boolean collision) {
@@ -162,94 +171,36 @@ final class TaskParts {
     return byRank != 0 ? byRank > 0 : a.id().compareTo(b.id()) > 0;
   }
 
-  private final class Adder implements Body.Visitor<Void> {
-    private final StoredEntry stored;
-    private final Entry entry;
+  /** Returns whether the author is the creator or an operator, with a valid signature. */
+  private boolean isAuthorised(StoredEntry stored) {
+    Author author = stored.entry().author();
+    return (author.equals(create.author()) || trust.isOperator(author))
+        && trust.hasValidSignature(stored);
+  }
 
-    Adder(StoredEntry stored) {
-      this.stored = stored;
-      this.entry = stored.entry();
+  private void addEdit(StoredEntry stored, int version) {
+    Entry entry = stored.entry();
+    boolean newer =
+        version > specVersion || (version == specVersion && entry.id().compareTo(spec.id()) > 0);
+    if (newer && isAuthorised(stored)) {
+      spec = entry;
+      specVersion = version;
     }
+  }
 
-    /** Returns whether the author is the creator or an operator, with a valid signature. */
-    private boolean isAuthorised() {
-      return (entry.author().equals(create.author()) || trust.isOperator(entry.author()))
-          && trust.hasValidSignature(stored);
+  private void addPhaseChange(Entry entry, Body.Life life) {
+    Optional<Author> target = ((Body.Create) create.body()).target();
+    if (target.isEmpty() || target.get().equals(entry.author())) {
+      AttemptKey attempt = new AttemptKey(life.gen(), life.term(), entry.author());
+      entryByAttempt.merge(attempt, entry, TaskParts::higherPhaseOf);
     }
+  }
 
-    @Override
-    public Void create(Body.Create body) {
-      return null;
-    }
-
-    @Override
-    public Void edit(Body.Edit edit) {
-      int version = edit.spec().version();
-      boolean newer =
-          version > specVersion || (version == specVersion && entry.id().compareTo(spec.id()) > 0);
-      if (newer && isAuthorised()) {
-        spec = entry;
-        specVersion = version;
-      }
-      return null;
-    }
-
-    @Override
-    public Void phaseChangeOf(Body.Life life) {
-      Optional<Author> target = ((Body.Create) create.body()).target();
-      if (target.isEmpty() || target.get().equals(entry.author())) {
-        AttemptKey attempt = new AttemptKey(life.gen(), life.term(), entry.author());
-        entryByAttempt.merge(attempt, entry, TaskParts::higherPhaseOf);
-      }
-      return null;
-    }
-
-    @Override
-    public Void cancel(Body.Cancel body) {
-      cancel = isAuthorised() ? laterOf(cancel) : cancel;
-      return null;
-    }
-
-    @Override
-    public Void reopen(Body.Reopen body) {
-      reopen = isAuthorised() ? laterOf(reopen) : reopen;
-      return null;
-    }
-
-    @Override
-    public Void approve(Body.Approve body) {
-      approval = isAuthorised() ? laterOf(approval) : approval;
-      return null;
-    }
-
-    /** Returns the entry with the higher generation, then the higher ID. */
-    private Optional<Entry> laterOf(Optional<Entry> known) {
-      int byGen = known.isEmpty() ? 1 : Integer.compare(gen(entry), gen(known.get()));
-      int order = byGen != 0 ? byGen : entry.id().compareTo(known.get().id());
-      return order > 0 ? Optional.of(entry) : known;
-    }
-
-    @Override
-    public Void note(Body.Note note) {
-      remarks.put(entry.id(), entry);
-      return null;
-    }
-
-    @Override
-    public Void result(Body.Result result) {
-      remarks.put(entry.id(), entry);
-      return null;
-    }
-
-    @Override
-    public Void epochStart(Body.EpochStart epochStart) {
-      return null;
-    }
-
-    @Override
-    public Void roster(Body.RosterItem roster) {
-      return null;
-    }
+  /** Returns the entry with the higher generation, then the higher ID. */
+  private static Optional<Entry> laterOf(Entry entry, Optional<Entry> known) {
+    int byGen = known.isEmpty() ? 1 : Integer.compare(gen(entry), gen(known.get()));
+    int order = byGen != 0 ? byGen : entry.id().compareTo(known.get().id());
+    return order > 0 ? Optional.of(entry) : known;
   }
 
   /** Returns the generation that a cancel, a reopen or an approval names. */
