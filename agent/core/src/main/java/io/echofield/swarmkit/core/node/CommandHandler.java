@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * Executes the commands that operators and programs send to this node, or refuses them with a
  * reason.
  */
-final class CommandHandler implements Command.Visitor {
+final class CommandHandler {
   private final NodeContext node;
   private final LedgerWriter writer;
   private final PeerTracker peers;
@@ -60,13 +60,42 @@ final class CommandHandler implements Command.Visitor {
     this.shutdownHandler = shutdownHandler;
   }
 
-  @Override
-  public Reply.Result addTask(Command.AddTask add) {
+  Reply.Result execute(Command command) {
+    return switch (command) {
+      case Command.AddTask add -> addTask(add);
+      case Command.AddTasks add -> addTasks(add);
+      case Command.CheckTask check -> checkTask(check);
+      case Command.CancelTask cancel -> cancelTask(cancel);
+      case Command.RetryTask retry -> retryTask(retry);
+      case Command.ReopenTask reopen -> reopenTask(reopen);
+      case Command.ApproveTask approve -> approveTask(approve);
+      case Command.RecordTask task -> recordTask(task);
+      case Command.StartRun start -> startRun(start);
+      case Command.PublishRun run -> publishRun(run);
+      case Command.RecordRun run -> recordRun(run);
+      case Command.AddNote note -> addNote(note);
+      case Command.AddFloor floor -> addFloor(floor);
+      case Command.EndTransfers ends -> endTransfers(ends);
+      case Command.ImportEntries entries -> importEntries(entries);
+      case Command.ImportBundle bundle -> importBundle(bundle);
+      case Command.ImportReport report -> importReport(report);
+      case Command.ForgetPeer forget -> forgetPeer(forget);
+      case Command.CheckNow _ -> {
+        reporter.checkSoon(node.now);
+        yield new Reply.Accepted(Optional.empty());
+      }
+      case Command.Shutdown shutdown -> {
+        shutdownHandler.accept(shutdown);
+        yield new Reply.Accepted(Optional.empty());
+      }
+    };
+  }
+
+  private Reply.Result addTask(Command.AddTask add) {
     return validateAndWrite(add, () -> Optional.of(writer.addTask(add)));
   }
 
-  @Override
-  public Reply.Result addTasks(Command.AddTasks add) {
+  private Reply.Result addTasks(Command.AddTasks add) {
     Optional<TaskView> list = node.ledger.task(add.listingTask());
     if (list.isEmpty()) {
       return taskNotFound(add.listingTask());
@@ -86,8 +115,7 @@ final class CommandHandler implements Command.Visitor {
         });
   }
 
-  @Override
-  public Reply.Result checkTask(Command.CheckTask check) {
+  private Reply.Result checkTask(Command.CheckTask check) {
     return validateAndWrite(
         check.task(),
         () -> {
@@ -155,8 +183,7 @@ final class CommandHandler implements Command.Visitor {
     return Optional.empty();
   }
 
-  @Override
-  public Reply.Result cancelTask(Command.CancelTask cancel) {
+  private Reply.Result cancelTask(Command.CancelTask cancel) {
     return writePrivilegedStep(
         cancel.task(),
         "cancel",
@@ -169,8 +196,7 @@ final class CommandHandler implements Command.Visitor {
                     : ""));
   }
 
-  @Override
-  public Reply.Result retryTask(Command.RetryTask retry) {
+  private Reply.Result retryTask(Command.RetryTask retry) {
     return writeRerun(retry.task(), "retry", TaskSteps::retry, this::explainNoRetry);
   }
 
@@ -189,8 +215,7 @@ final class CommandHandler implements Command.Visitor {
     };
   }
 
-  @Override
-  public Reply.Result reopenTask(Command.ReopenTask reopen) {
+  private Reply.Result reopenTask(Command.ReopenTask reopen) {
     if (node.ledger
         .task(reopen.task())
         .filter(t -> SettingsTasks.isSettingsTask(t.body()))
@@ -234,8 +259,7 @@ final class CommandHandler implements Command.Visitor {
         && task.spec().isExpired(node.now.wallMillis());
   }
 
-  @Override
-  public Reply.Result approveTask(Command.ApproveTask approve) {
+  private Reply.Result approveTask(Command.ApproveTask approve) {
     Optional<TaskView> peerTask =
         node.ledger
             .task(approve.task())
@@ -255,8 +279,7 @@ final class CommandHandler implements Command.Visitor {
                 : "the task is already approved; to see what it waits for: echofield why task");
   }
 
-  @Override
-  public Reply.Result recordTask(Command.RecordTask command) {
+  private Reply.Result recordTask(Command.RecordTask command) {
     return write(
         writer
             .fullDisk()
@@ -264,32 +287,27 @@ final class CommandHandler implements Command.Visitor {
         () -> Optional.of(writer.recordTask(command)));
   }
 
-  @Override
-  public Reply.Result startRun(Command.StartRun start) {
+  private Reply.Result startRun(Command.StartRun start) {
     return writer.runner().startWithoutTask(start)
         ? new Reply.Accepted(Optional.empty())
         : new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, start.action() + " cannot start now");
   }
 
-  @Override
-  public Reply.Result publishRun(Command.PublishRun show) {
+  private Reply.Result publishRun(Command.PublishRun show) {
     return write(() -> writer.runner().runningActions().ensureTask(show, writer));
   }
 
-  @Override
-  public Reply.Result recordRun(Command.RecordRun run) {
+  private Reply.Result recordRun(Command.RecordRun run) {
     return write(() -> Optional.of(writer.recordRun(run)));
   }
 
-  @Override
-  public Reply.Result addNote(Command.AddNote note) {
+  private Reply.Result addNote(Command.AddNote note) {
     Optional<TaskView> task = node.ledger.task(note.task());
     String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);
     return task.isEmpty() ? taskNotFound(note.task()) : writeTo(task.get(), new Body.Note(text));
   }
 
-  @Override
-  public Reply.Result addFloor(Command.AddFloor floor) {
+  private Reply.Result addFloor(Command.AddFloor floor) {
     return write(() -> {
       floor
           .notes()
@@ -298,8 +316,7 @@ final class CommandHandler implements Command.Visitor {
     });
   }
 
-  @Override
-  public Reply.Result endTransfers(Command.EndTransfers command) {
+  private Reply.Result endTransfers(Command.EndTransfers command) {
     return write(
         Optional.of(ReserveShare.ORDERS),
         () -> {
@@ -387,13 +404,11 @@ final class CommandHandler implements Command.Visitor {
     return writeTo(task, body.get());
   }
 
-  @Override
-  public Reply.Result importEntries(Command.ImportEntries entries) {
+  private Reply.Result importEntries(Command.ImportEntries entries) {
     return mergeFile(entries.entries(), entries.proofs(), () -> writer.mergeImported(entries));
   }
 
-  @Override
-  public Reply.Result importBundle(Command.ImportBundle carried) {
+  private Reply.Result importBundle(Command.ImportBundle carried) {
     return mergeFile(carried.entries(), carried.proofs(), () -> writer.mergeBundle(carried));
   }
 
@@ -428,8 +443,7 @@ final class CommandHandler implements Command.Visitor {
     };
   }
 
-  @Override
-  public Reply.Result importReport(Command.ImportReport report) {
+  private Reply.Result importReport(Command.ImportReport report) {
     if (node.storeMode.readOnly().isPresent()) {
       return readOnlyRefusal();
     }
@@ -442,8 +456,7 @@ final class CommandHandler implements Command.Visitor {
     return new Reply.Accepted(Optional.empty());
   }
 
-  @Override
-  public Reply.Result forgetPeer(Command.ForgetPeer forgetPeer) {
+  private Reply.Result forgetPeer(Command.ForgetPeer forgetPeer) {
     if (node.storeMode.readOnly().isPresent()) {
       return readOnlyRefusal();
     }
@@ -452,17 +465,5 @@ final class CommandHandler implements Command.Visitor {
         : new Reply.Refused(
             Reply.Refused.Kind.NOT_FOUND,
             "no other node with key " + forgetPeer.peer() + " is known here");
-  }
-
-  @Override
-  public Reply.Result checkNow(Command.CheckNow checkNow) {
-    reporter.checkSoon(node.now);
-    return new Reply.Accepted(Optional.empty());
-  }
-
-  @Override
-  public Reply.Result shutdown(Command.Shutdown goodbye) {
-    shutdownHandler.accept(goodbye);
-    return new Reply.Accepted(Optional.empty());
   }
 }

@@ -232,7 +232,7 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void command(Event.CommandReceived received) {
-    node.out.reply(new Reply(received.id(), received.command().accept(core.commands)));
+    node.out.reply(new Reply(received.id(), core.commands.execute(received.command())));
   }
 
   /** Marks as suspect the peers that were reachable only over a lost link. */

@@ -22,52 +22,6 @@ import java.util.function.Function;
 
 /** A command that an operator or a program sends to this node. */
 public sealed interface Command {
-  /** Calls the visitor's method for this type of command. */
-  Reply.Result accept(Visitor visitor);
-
-  /** Visitor with one method per command type. */
-  interface Visitor {
-    Reply.Result addTask(AddTask addTask);
-
-    Reply.Result addTasks(AddTasks addTasks);
-
-    Reply.Result checkTask(CheckTask checkTask);
-
-    Reply.Result cancelTask(CancelTask cancelTask);
-
-    Reply.Result retryTask(RetryTask retryTask);
-
-    Reply.Result reopenTask(ReopenTask reopenTask);
-
-    Reply.Result approveTask(ApproveTask approve);
-
-    Reply.Result recordTask(RecordTask recordTask);
-
-    Reply.Result startRun(StartRun startRun);
-
-    Reply.Result publishRun(PublishRun show);
-
-    Reply.Result recordRun(RecordRun recordRun);
-
-    Reply.Result addNote(AddNote addNote);
-
-    Reply.Result addFloor(AddFloor addFloor);
-
-    Reply.Result endTransfers(EndTransfers endTransfers);
-
-    Reply.Result importEntries(ImportEntries importEntries);
-
-    Reply.Result importBundle(ImportBundle bundle);
-
-    Reply.Result importReport(ImportReport report);
-
-    Reply.Result forgetPeer(ForgetPeer forgetPeer);
-
-    Reply.Result checkNow(CheckNow checkNow);
-
-    Reply.Result shutdown(Shutdown shutdown);
-  }
-
   /**
    * Add a new task.
    *
@@ -126,11 +80,6 @@ public sealed interface Command {
           task.body().exclusive(),
           Optional.of(task.body().salt()));
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.addTask(this);
-    }
   }
 
   /**
@@ -144,52 +93,22 @@ public sealed interface Command {
     public AddTasks {
       tasks = List.copyOf(tasks);
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.addTasks(this);
-    }
   }
 
   /** Check a task as {@link AddTask} does, without writing it. */
-  record CheckTask(AddTask task) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.checkTask(this);
-    }
-  }
+  record CheckTask(AddTask task) implements Command {}
 
   /** Cancel the current generation of a task. */
-  record CancelTask(TaskKey task, String reason) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.cancelTask(this);
-    }
-  }
+  record CancelTask(TaskKey task, String reason) implements Command {}
 
   /** Give a failed task one more attempt. */
-  record RetryTask(TaskKey task) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.retryTask(this);
-    }
-  }
+  record RetryTask(TaskKey task) implements Command {}
 
   /** Start a new generation of a settled task. */
-  record ReopenTask(TaskKey task) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.reopenTask(this);
-    }
-  }
+  record ReopenTask(TaskKey task) implements Command {}
 
   /** Approve the current generation of a task. */
-  record ApproveTask(TaskKey task) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.approveTask(this);
-    }
-  }
+  record ApproveTask(TaskKey task) implements Command {}
 
   /**
    * Stores a record as a finished task of this node, a form that every release can forward and
@@ -198,11 +117,6 @@ public sealed interface Command {
   record RecordTask(ActionName action, SortedMap<String, String> parameters) implements Command {
     public RecordTask {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
-    }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.recordTask(this);
     }
   }
 
@@ -218,23 +132,13 @@ public sealed interface Command {
     public StartRun {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.startRun(this);
-    }
   }
 
   /**
    * Create a running task with this note for a script that {@link StartRun} started, so that all
    * nodes see it and operators can cancel it.
    */
-  record PublishRun(TaskId id, String note) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.publishRun(this);
-    }
-  }
+  record PublishRun(TaskId id, String note) implements Command {}
 
   /** Records a finished run as a done or failed task of this node, with a note. */
   record RecordRun(
@@ -247,11 +151,6 @@ public sealed interface Command {
     public RecordRun {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.recordRun(this);
-    }
   }
 
   /** Writes all notes of a pruning floor atomically. */
@@ -259,30 +158,15 @@ public sealed interface Command {
     public AddFloor {
       notes = List.copyOf(notes);
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.addFloor(this);
-    }
   }
 
   /** Add a note to a task, whoever created it. */
-  record AddNote(TaskKey task, String text) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.addNote(this);
-    }
-  }
+  record AddNote(TaskKey task, String text) implements Command {}
 
   /** End the attempts of transfers that run on this node; those that have ended are skipped. */
   record EndTransfers(List<End> ends) implements Command {
     /** The outcome of one transfer attempt. {@code text} is the result or the failure reason. */
     public record End(TaskKey task, int gen, int term, boolean done, String text) {}
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.endTransfers(this);
-    }
   }
 
   /** Merge the entries of a file, such as a roster or a snapshot. */
@@ -294,11 +178,6 @@ public sealed interface Command {
 
     public ImportEntries(List<Entry> entries) {
       this(entries, List.of());
-    }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.importEntries(this);
     }
   }
 
@@ -326,46 +205,21 @@ public sealed interface Command {
       proofs = List.copyOf(proofs);
       heads = List.copyOf(heads);
     }
-
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.importBundle(this);
-    }
   }
 
   /** Apply a member's report about itself, which a carrier has brought with a valid signature. */
-  record ImportReport(Peer station) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.importReport(this);
-    }
-  }
+  record ImportReport(Peer station) implements Command {}
 
   /** Forget another node until it sends a live message. */
-  record ForgetPeer(Author peer) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.forgetPeer(this);
-    }
-  }
+  record ForgetPeer(Author peer) implements Command {}
 
   /** Start a health cycle now. */
-  record CheckNow() implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.checkNow(this);
-    }
-  }
+  record CheckNow() implements Command {}
 
   /**
    * Shut the node down: send a shutdown notice.
    *
    * @param planned whether a person asked for it; otherwise its peers expect the node back
    */
-  record Shutdown(boolean planned) implements Command {
-    @Override
-    public Reply.Result accept(Visitor visitor) {
-      return visitor.shutdown(this);
-    }
-  }
+  record Shutdown(boolean planned) implements Command {}
 }
