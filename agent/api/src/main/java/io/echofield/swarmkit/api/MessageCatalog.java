@@ -81,14 +81,16 @@ public final class MessageCatalog {
   }
 
   private static Object toJsonValue(Object value) {
-    if (value instanceof Reason cause) {
-      Map<String, Object> nested = new LinkedHashMap<>(Map.of("code", cause.code().word()));
-      nested.putAll(fields(cause));
-      return nested;
-    } else if (value instanceof Reason.Time time) {
-      return Documents.time(time.wallMillis());
-    }
-    return value instanceof Reason.Span span ? (Object) (span.millis() / 1_000) : value;
+    return switch (value) {
+      case Reason cause -> {
+        Map<String, Object> nested = new LinkedHashMap<>(Map.of("code", cause.code().word()));
+        nested.putAll(fields(cause));
+        yield nested;
+      }
+      case Reason.Time(var wallMillis) -> Documents.time(wallMillis);
+      case Reason.Span(var millis) -> millis / 1_000;
+      case null, default -> value;
+    };
   }
 
   /**

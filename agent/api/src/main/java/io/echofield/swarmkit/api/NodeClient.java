@@ -161,11 +161,11 @@ public final class NodeClient {
 
   /** Like {@link #write}, for a command that may have no task. */
   public Optional<TaskId> execute(Command command) {
-    Reply.Result result = NodeAnswers.await(driver.command(command));
-    if (result instanceof Reply.Refused refused) {
-      throw new CallRefusal(exitCode(refused.kind()), refused.reason(), nextStep(refused.kind()));
-    }
-    return ((Reply.Accepted) result).task();
+    return switch (NodeAnswers.await(driver.command(command))) {
+      case Reply.Accepted(var task) -> task;
+      case Reply.Refused(var kind, var reason) ->
+          throw new CallRefusal(exitCode(kind), reason, nextStep(kind));
+    };
   }
 
   /** Runs several commands in batches that can share a commit, and returns their answers. */
@@ -181,10 +181,11 @@ public final class NodeClient {
   }
 
   private static ApiAnswer answer(Reply.Result result, String call) {
-    if (result instanceof Reply.Refused refused) {
-      return ApiAnswer.error(exitCode(refused.kind()), refused.reason(), nextStep(refused.kind()));
-    }
-    return acceptedAnswer(call, ((Reply.Accepted) result).task());
+    return switch (result) {
+      case Reply.Accepted(var task) -> acceptedAnswer(call, task);
+      case Reply.Refused(var kind, var reason) ->
+          ApiAnswer.error(exitCode(kind), reason, nextStep(kind));
+    };
   }
 
   public static ApiAnswer acceptedAnswer(String call, Optional<TaskId> task) {

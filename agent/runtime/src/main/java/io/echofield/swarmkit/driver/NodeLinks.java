@@ -126,35 +126,31 @@ final class NodeLinks {
   }
 
   private void send(Send send, Link link) {
-    if (send instanceof Send.OfRelayedNode far) {
-      Bytes json =
-          HealthJson.truncate(healthText.renderRelayed(far.node()), link.limits().frameBytesMax());
-      // Skip a document that lost its gateway field when shortened: it would look like the node's
-      // own.
-      if (HealthJson.via(json).isPresent()) {
-        link.show(far.node().node(), json);
+    switch (send) {
+      case Send.OfFrame frame -> {
+        Outgoing outgoing = new Outgoing(frame.channel(), frame.slot(), frame.frame());
+        if (sweepByLink.containsKey(link.name())) {
+          sweepByLink.get(link.name()).onSend(outgoing);
+        }
+        offer(outgoing, link);
       }
-      return;
+      case Send.OfHealth health -> offer(fitToLink(healthOf(health), link), link);
+      case Send.OfRelayedNode(_, var far) -> {
+        Bytes json =
+            HealthJson.truncate(healthText.renderRelayed(far), link.limits().frameBytesMax());
+        // Skip a document that lost its gateway field when shortened: it would look like the node's
+        // own.
+        if (HealthJson.via(json).isPresent()) {
+          link.show(far.node(), json);
+        }
+      }
+      case Send.OfClearedHealth cleared -> link.show(cleared.node(), Bytes.EMPTY);
+      case Send.OfListening(_, var listening) -> link.listen(listening);
+      case Send.OfTailFilters(_, var filters) -> link.readTails(filters);
     }
-    if (send instanceof Send.OfClearedHealth cleared) {
-      link.show(cleared.node(), Bytes.EMPTY);
-      return;
-    }
-    if (send instanceof Send.OfListening listening) {
-      link.listen(listening.listening());
-      return;
-    }
-    if (send instanceof Send.OfTailFilters tails) {
-      link.readTails(tails.filters());
-      return;
-    }
-    Outgoing outgoing =
-        send instanceof Send.OfFrame frame
-            ? new Outgoing(frame.channel(), frame.slot(), frame.frame())
-            : fitToLink(healthOf((Send.OfHealth) send), link);
-    if (send instanceof Send.OfFrame && sweepByLink.containsKey(link.name())) {
-      sweepByLink.get(link.name()).onSend(outgoing);
-    }
+  }
+
+  private void offer(Outgoing outgoing, Link link) {
     if (!link.offer(outgoing)) {
       inbox.put(loop -> loop.apply(now -> new Event.LinkRefused(now, link.name())));
     }

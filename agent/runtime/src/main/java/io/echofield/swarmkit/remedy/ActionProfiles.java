@@ -56,37 +56,29 @@ public final class ActionProfiles {
   }
 
   private static NodeProfile.Parameter toProfile(Parameter parameter) {
-    Parameter.Kind kind = parameter.kind();
-    NodeProfile.Kind profileKind = NodeProfile.Kind.OTHER;
-    long min = 0;
-    long max = 0;
-    List<String> choices = List.of();
-    if (kind instanceof Parameter.Text text) {
-      profileKind = NodeProfile.Kind.TEXT;
-      max = text.bytesMax();
-    } else if (kind instanceof Parameter.WholeNumber number) {
-      profileKind = NodeProfile.Kind.NUMBER;
-      min = number.min();
-      max = number.max();
-    } else if (kind instanceof Parameter.Span span) {
-      profileKind = NodeProfile.Kind.TIME;
-      min = span.minMillis();
-      max = span.maxMillis();
-    } else if (kind instanceof Parameter.Truth) {
-      profileKind = NodeProfile.Kind.TRUTH;
-    } else if (kind instanceof Parameter.OneOf one) {
-      profileKind = NodeProfile.Kind.CHOICE;
-      choices = one.words();
-    } else if (kind instanceof Parameter.Argument argument) {
-      profileKind = NodeProfile.Kind.ARGUMENT;
-      max = argument.bytesMax();
-    } else if (kind instanceof Parameter.Below below) {
-      profileKind = NodeProfile.Kind.PATH;
-      max = below.bytesMax();
-    }
+    return switch (parameter.kind()) {
+      case Parameter.Text(var bytesMax) -> toProfile(parameter, NodeProfile.Kind.TEXT, 0, bytesMax);
+      case Parameter.WholeNumber(var min, var max) ->
+          toProfile(parameter, NodeProfile.Kind.NUMBER, min, max);
+      case Parameter.Span(var minMillis, var maxMillis) ->
+          toProfile(parameter, NodeProfile.Kind.TIME, minMillis, maxMillis);
+      case Parameter.Truth _ -> toProfile(parameter, NodeProfile.Kind.TRUTH, 0, 0);
+      case Parameter.OneOf _ -> toProfile(parameter, NodeProfile.Kind.CHOICE, 0, 0);
+      case Parameter.Argument(var bytesMax) ->
+          toProfile(parameter, NodeProfile.Kind.ARGUMENT, 0, bytesMax);
+      case Parameter.Below(var bytesMax) ->
+          toProfile(parameter, NodeProfile.Kind.PATH, 0, bytesMax);
+      case Parameter.Anything _ -> toProfile(parameter, NodeProfile.Kind.OTHER, 0, 0);
+    };
+  }
+
+  private static NodeProfile.Parameter toProfile(
+      Parameter parameter, NodeProfile.Kind kind, long min, long max) {
+    List<String> choices =
+        parameter.kind() instanceof Parameter.OneOf(var words) ? words : List.of();
     return new NodeProfile.Parameter(
         parameter.name(),
-        profileKind,
+        kind,
         min,
         max,
         choices,

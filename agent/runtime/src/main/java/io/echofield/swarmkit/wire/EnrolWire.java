@@ -40,31 +40,33 @@ public final class EnrolWire {
   /** Returns the payload of a message. */
   public static Bytes encode(EnrolMessage message) {
     Enrolment.Builder enrolment = Enrolment.newBuilder();
-    if (message instanceof EnrolMessage.JoinRequest request) {
-      enrolment.setJoinRequest(
-          JoinRequest.newBuilder()
-              .setInvitation(Limits.proto(request.invitation()))
-              .setNonce(Limits.proto(request.nonce()))
-              .setSealed(Limits.proto(request.sealed())));
-    } else if (message instanceof EnrolMessage.JoinAnswer answer) {
-      enrolment.setJoinAnswer(
-          JoinAnswer.newBuilder()
-              .setInvitation(Limits.proto(answer.invitation()))
-              .setJoiner(Limits.proto(answer.joiner().bytes()))
-              .setNonce(Limits.proto(answer.nonce()))
-              .setSealed(Limits.proto(answer.sealed())));
-    } else if (message instanceof EnrolMessage.KeyRequest request) {
-      enrolment.setKeyRequest(
-          KeyRequest.newBuilder()
-              .setAuthor(Limits.proto(request.author().bytes()))
-              .setRosterVersion(request.rosterVersion())
-              .setRosterItems(request.rosterItems())
-              .setNonce(Limits.proto(request.nonce()))
-              .setSignature(Limits.proto(request.signature())));
-    } else if (message instanceof EnrolMessage.KeyAnswer answer) {
-      KeyAnswer.Builder builder = KeyAnswer.newBuilder().setRosterVersion(answer.rosterVersion());
-      answer.entries().forEach(entry -> builder.addEntries(Limits.proto(entry)));
-      enrolment.setKeyAnswer(builder);
+    switch (message) {
+      case EnrolMessage.JoinRequest request ->
+          enrolment.setJoinRequest(
+              JoinRequest.newBuilder()
+                  .setInvitation(Limits.proto(request.invitation()))
+                  .setNonce(Limits.proto(request.nonce()))
+                  .setSealed(Limits.proto(request.sealed())));
+      case EnrolMessage.JoinAnswer answer ->
+          enrolment.setJoinAnswer(
+              JoinAnswer.newBuilder()
+                  .setInvitation(Limits.proto(answer.invitation()))
+                  .setJoiner(Limits.proto(answer.joiner().bytes()))
+                  .setNonce(Limits.proto(answer.nonce()))
+                  .setSealed(Limits.proto(answer.sealed())));
+      case EnrolMessage.KeyRequest request ->
+          enrolment.setKeyRequest(
+              KeyRequest.newBuilder()
+                  .setAuthor(Limits.proto(request.author().bytes()))
+                  .setRosterVersion(request.rosterVersion())
+                  .setRosterItems(request.rosterItems())
+                  .setNonce(Limits.proto(request.nonce()))
+                  .setSignature(Limits.proto(request.signature())));
+      case EnrolMessage.KeyAnswer answer -> {
+        KeyAnswer.Builder builder = KeyAnswer.newBuilder().setRosterVersion(answer.rosterVersion());
+        answer.entries().forEach(entry -> builder.addEntries(Limits.proto(entry)));
+        enrolment.setKeyAnswer(builder);
+      }
     }
     return MAGIC.concat(Bytes.copyOf(enrolment.build().toByteArray()));
   }

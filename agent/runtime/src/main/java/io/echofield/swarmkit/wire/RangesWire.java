@@ -92,35 +92,31 @@ final class RangesWire {
   /** Returns the encoded size of a range, rounding its two-bit kind up to one byte. */
   static int rangeBytes(Bytes previousBound, Message.Ranges.Range range) {
     int bytes = 1 + RangeBoundsWire.encodedSize(previousBound, range.upper());
-    if (range.content() instanceof Message.Ranges.Content.Fingerprint) {
-      return bytes + Long.BYTES;
-    }
-    if (range.content() instanceof Message.Ranges.Content.Items items) {
-      int idBytes = items.ids().isEmpty() ? 0 : items.ids().get(0).size();
-      int count = items.ids().size();
-      return bytes + CodedOutputStream.computeUInt32SizeNoTag(count) + count * idBytes;
-    }
-    return bytes;
+    return switch (range.content()) {
+      case Message.Ranges.Content.Skip _, Message.Ranges.Content.Empty _ -> bytes;
+      case Message.Ranges.Content.Fingerprint _ -> bytes + Long.BYTES;
+      case Message.Ranges.Content.Items(var ids) -> {
+        int idBytes = ids.isEmpty() ? 0 : ids.getFirst().size();
+        yield bytes + CodedOutputStream.computeUInt32SizeNoTag(ids.size()) + ids.size() * idBytes;
+      }
+    };
   }
 
   private static int writeContent(
       Message.Ranges.Content content, Ranges.Builder proto, ByteString.Output ids) {
-    if (content instanceof Message.Ranges.Content.Skip) {
-      return SKIP;
-    }
-    if (content instanceof Message.Ranges.Content.Empty) {
-      return EMPTY;
-    }
-    if (content instanceof Message.Ranges.Content.Fingerprint fingerprint) {
-      proto.addFingerprints(fingerprint.bits());
-      return FINGERPRINT;
-    }
-    if (content instanceof Message.Ranges.Content.Items items) {
-      proto.addItemCounts(items.ids().size());
-      items.ids().forEach(id -> ids.write(id.toArray(), 0, id.size()));
-      return ITEMS;
-    }
-    throw new IllegalStateException("unknown range content");
+    return switch (content) {
+      case Message.Ranges.Content.Skip _ -> SKIP;
+      case Message.Ranges.Content.Empty _ -> EMPTY;
+      case Message.Ranges.Content.Fingerprint(var bits) -> {
+        proto.addFingerprints(bits);
+        yield FINGERPRINT;
+      }
+      case Message.Ranges.Content.Items items -> {
+        proto.addItemCounts(items.ids().size());
+        items.ids().forEach(id -> ids.write(id.toArray(), 0, id.size()));
+        yield ITEMS;
+      }
+    };
   }
 
   private static int kindsBytes(int ranges) {

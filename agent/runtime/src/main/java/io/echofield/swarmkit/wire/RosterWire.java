@@ -32,25 +32,18 @@ final class RosterWire {
   static RosterItem.Builder toProto(Body.RosterItem roster) {
     RosterItem.Builder proto =
         RosterItem.newBuilder().setVersion(roster.version()).setItems(roster.items());
-    Body.RosterItem.Item item = roster.item();
-    if (item instanceof Body.RosterItem.Member member) {
-      return proto.setMember(member(member));
-    }
-    if (item instanceof Body.RosterItem.Revoke revoke) {
-      return proto.setRevoke(revoke(revoke));
-    }
-    if (item instanceof Body.RosterItem.WrappedKey key) {
-      return proto.setWrappedKey(
-          WrappedKey.newBuilder()
-              .setKeyVersion(key.keyVersion())
-              .setMember(Limits.proto(key.member().bytes()))
-              .setWrapped(Limits.proto(key.wrapped())));
-    }
-    if (item instanceof Body.RosterItem.Pause pause) {
-      return proto.setPause(
-          Pause.newBuilder().setVersion(pause.version()).setPaused(pause.paused()));
-    }
-    throw new IllegalStateException("unknown kind of roster item");
+    return switch (roster.item()) {
+      case Body.RosterItem.Member member -> proto.setMember(member(member));
+      case Body.RosterItem.Revoke revoke -> proto.setRevoke(revoke(revoke));
+      case Body.RosterItem.WrappedKey key ->
+          proto.setWrappedKey(
+              WrappedKey.newBuilder()
+                  .setKeyVersion(key.keyVersion())
+                  .setMember(Limits.proto(key.member().bytes()))
+                  .setWrapped(Limits.proto(key.wrapped())));
+      case Body.RosterItem.Pause pause ->
+          proto.setPause(Pause.newBuilder().setVersion(pause.version()).setPaused(pause.paused()));
+    };
   }
 
   static Body.RosterItem fromProto(RosterItem proto) throws InvalidBytes {

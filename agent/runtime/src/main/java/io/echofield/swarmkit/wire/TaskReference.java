@@ -15,12 +15,21 @@ final class TaskReference {
   }
 
   private static boolean fits(Body body, Bytes task) {
-    if (body instanceof Body.Create || body instanceof Body.EpochStart) {
-      return task.isEmpty();
-    }
-    if (body instanceof Body.RosterItem) {
-      return task.equals(TaskId.ROSTER.bytes());
-    }
+    return switch (body) {
+      case Body.Create _, Body.EpochStart _ -> task.isEmpty();
+      case Body.RosterItem _ -> task.equals(TaskId.ROSTER.bytes());
+      case Body.Edit _,
+          Body.Life _,
+          Body.Cancel _,
+          Body.Reopen _,
+          Body.Approve _,
+          Body.Note _,
+          Body.Result _ ->
+          namesTask(body, task);
+    };
+  }
+
+  private static boolean namesTask(Body body, Bytes task) {
     // Individually signed entries (S-kinds) need the full task ID; others may use just the task
     // key.
     boolean named =

@@ -28,12 +28,20 @@ public final class ListLedger implements LedgerReader {
 
   public void apply(List<Write> writes) {
     for (Write write : writes) {
-      if (write instanceof Write.Append append) {
-        all.add(append.stored());
-      } else if (write instanceof Write.Remove remove) {
-        all.removeIf(stored -> remove.arrivals().contains(stored.arrival()));
-      } else if (write instanceof Write.Live decided) {
-        live.put(decided.task(), decided.entries());
+      switch (write) {
+        case Write.Append(var stored) -> all.add(stored);
+        case Write.Remove(var arrivals) ->
+            all.removeIf(stored -> arrivals.contains(stored.arrival()));
+        case Write.Live(var task, var entries) -> live.put(task, entries);
+        case Write.Log _,
+            Write.Digest _,
+            Write.Due _,
+            Write.Cursor _,
+            Write.PutPeer _,
+            Write.ForgetPeer _,
+            Write.Counter _,
+            Write.Healing _,
+            Write.PutFloor _ -> {}
       }
     }
     live.values().removeIf(List::isEmpty);

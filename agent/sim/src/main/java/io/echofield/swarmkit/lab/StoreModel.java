@@ -35,27 +35,22 @@ public final class StoreModel {
   public void apply(List<Write> writes) {
     ledger.apply(writes);
     for (Write write : writes) {
-      if (write instanceof Write.Log log) {
-        logs.put(log.state().log(), log.state());
-      } else if (write instanceof Write.Digest newer) {
-        digest = newer.live();
-      } else if (write instanceof Write.Due task) {
-        due.remove(task.task());
-        if (task.due()) {
-          due.add(task.task());
+      switch (write) {
+        case Write.Log(var state) -> logs.put(state.log(), state);
+        case Write.Digest(var live) -> digest = live;
+        case Write.Due(var task, var isDue) -> {
+          due.remove(task);
+          if (isDue) {
+            due.add(task);
+          }
         }
-      } else if (write instanceof Write.Cursor cursor) {
-        cursors.put(cursor.link(), cursor.arrival());
-      } else if (write instanceof Write.PutPeer put) {
-        peers.put(put.peer().author(), put.peer());
-      } else if (write instanceof Write.ForgetPeer forget) {
-        peers.remove(forget.author());
-      } else if (write instanceof Write.Counter counter) {
-        counters.put(counter.name(), counter.value());
-      } else if (write instanceof Write.Healing newer) {
-        healing = newer.state();
-      } else if (write instanceof Write.PutFloor put) {
-        floor = put.floor();
+        case Write.Cursor(var link, var arrival) -> cursors.put(link, arrival);
+        case Write.PutPeer(var peer) -> peers.put(peer.author(), peer);
+        case Write.ForgetPeer(var author) -> peers.remove(author);
+        case Write.Counter(var name, var value) -> counters.put(name, value);
+        case Write.Healing(var state) -> healing = state;
+        case Write.PutFloor(var stored) -> floor = stored;
+        case Write.Append _, Write.Live _, Write.Remove _ -> {}
       }
     }
   }

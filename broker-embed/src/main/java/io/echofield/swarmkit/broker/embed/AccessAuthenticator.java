@@ -65,29 +65,32 @@ final class AccessAuthenticator implements SimpleAuthenticator {
     if (policy.isUnknownMachine(client, admission)) {
       unknownListener.accept(client.userName().orElseThrow(), admission instanceof Admitted);
     }
-    if (admission instanceof Admitted device && devices.refuses(device.account())) {
-      output.failAuthentication(ConnackReasonCode.SERVER_UNAVAILABLE, "the broker is stopping");
-    } else if (admission instanceof Admitted admitted) {
-      ConnectionAttributeStore attributes = connection.getConnectionAttributeStore();
-      attributes.putAsString(ACCOUNT_ATTRIBUTE, admitted.account().text());
-      logins.put(input.getConnectPacket().getClientId(), admitted.account());
-      syncPeriod.onLogin(admitted.account(), input.getConnectPacket().getCleanStart());
-      // Deny by default, in case the broker does not call the authorizer.
-      output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
-      // The broker checks the will against these default permissions only. The access policy has
-      // already approved its topic.
-      input
-          .getConnectPacket()
-          .getWillPublish()
-          .ifPresent(
-              will -> output.getDefaultPermissions().add(publishPermission(will.getTopic())));
-      if (admitted.account().kind() == Kind.NODE) {
-        output.getOutboundUserProperties().addUserProperty(GatewayRight.PROPERTY, "1");
-      }
-      output.authenticateSuccessfully();
-    } else if (admission instanceof Refused refused) {
-      output.failAuthentication(reasonCode(refused.refusal()), refused.text());
+    switch (admission) {
+      case Admitted(var account) when devices.refuses(account) ->
+          output.failAuthentication(ConnackReasonCode.SERVER_UNAVAILABLE, "the broker is stopping");
+      case Admitted admitted -> accept(admitted, input, output);
+      case Refused(var refusal, var text) -> output.failAuthentication(reasonCode(refusal), text);
     }
+  }
+
+  private void accept(Admitted admitted, SimpleAuthInput input, SimpleAuthOutput output) {
+    ConnectionAttributeStore attributes =
+        input.getConnectionInformation().getConnectionAttributeStore();
+    attributes.putAsString(ACCOUNT_ATTRIBUTE, admitted.account().text());
+    logins.put(input.getConnectPacket().getClientId(), admitted.account());
+    syncPeriod.onLogin(admitted.account(), input.getConnectPacket().getCleanStart());
+    // Deny by default, in case the broker does not call the authorizer.
+    output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
+    // The broker checks the will against these default permissions only. The access policy has
+    // already approved its topic.
+    input
+        .getConnectPacket()
+        .getWillPublish()
+        .ifPresent(will -> output.getDefaultPermissions().add(publishPermission(will.getTopic())));
+    if (admitted.account().kind() == Kind.NODE) {
+      output.getOutboundUserProperties().addUserProperty(GatewayRight.PROPERTY, "1");
+    }
+    output.authenticateSuccessfully();
   }
 
   private static ConnectingClient toConnectingClient(

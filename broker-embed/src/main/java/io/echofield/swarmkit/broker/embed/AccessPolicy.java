@@ -88,15 +88,15 @@ final class AccessPolicy {
    * password has the form of a member's. It may have joined after this node's backup.
    */
   boolean isUnknownMachine(ConnectingClient applicant, Admission admission) {
-    if (admission instanceof Admitted admitted) {
-      return AccessTable.isUnverified(admitted.account());
-    }
-    return admission instanceof Refused refused
-        && refused.refusal() == Refusal.CREDENTIALS
-        && applicant.origin() == Origin.TLS
-        && applicant.userName().filter(NodeId::isLegal).isPresent()
-        && applicant.password().orElse(Bytes.EMPTY).size() == MEMBER_PASSWORD_CHARACTERS
-        && refusalReason(applicant).isEmpty();
+    return switch (admission) {
+      case Admitted(var account) -> AccessTable.isUnverified(account);
+      case Refused(var refusal, _) ->
+          refusal == Refusal.CREDENTIALS
+              && applicant.origin() == Origin.TLS
+              && applicant.userName().filter(NodeId::isLegal).isPresent()
+              && applicant.password().orElse(Bytes.EMPTY).size() == MEMBER_PASSWORD_CHARACTERS
+              && refusalReason(applicant).isEmpty();
+    };
   }
 
   boolean mayPublish(Account account, String topic) {

@@ -76,14 +76,17 @@ final class PublishBackpressure extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
-    if (message instanceof PUBLISH publish) {
-      int bytes = payloads.sizeOf(publish.getPayload());
-      if (publish.getQoS() == QoS.AT_MOST_ONCE
-          || bytesById.putIfAbsent(publish.getPacketIdentifier(), bytes) == null) {
-        begin(bytes);
+    switch (message) {
+      case PUBLISH publish -> {
+        int bytes = payloads.sizeOf(publish.getPayload());
+        if (publish.getQoS() == QoS.AT_MOST_ONCE
+            || bytesById.putIfAbsent(publish.getPacketIdentifier(), bytes) == null) {
+          begin(bytes);
+        }
       }
-    } else if (message instanceof PUBACK || message instanceof PUBREC) {
-      unconfirmedDeliveries.updateAndGet(count -> Math.max(0, count - 1));
+      case PUBACK _, PUBREC _ ->
+          unconfirmedDeliveries.updateAndGet(count -> Math.max(0, count - 1));
+      default -> {}
     }
     super.channelRead(context, message);
   }
@@ -93,12 +96,12 @@ final class PublishBackpressure extends ChannelDuplexHandler {
       throws Exception {
     // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
     // read.
-    if (message instanceof PUBACK answer) {
-      onAnswered(answer.getPacketIdentifier());
-    } else if (message instanceof PUBREC answer) {
-      onAnswered(answer.getPacketIdentifier());
-    } else if (message instanceof PUBLISH delivery && delivery.getQoS() != QoS.AT_MOST_ONCE) {
-      unconfirmedDeliveries.incrementAndGet();
+    switch (message) {
+      case PUBACK answer -> onAnswered(answer.getPacketIdentifier());
+      case PUBREC answer -> onAnswered(answer.getPacketIdentifier());
+      case PUBLISH delivery when delivery.getQoS() != QoS.AT_MOST_ONCE ->
+          unconfirmedDeliveries.incrementAndGet();
+      default -> {}
     }
     super.write(context, message, promise);
   }

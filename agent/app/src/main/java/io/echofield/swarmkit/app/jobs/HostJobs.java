@@ -108,24 +108,27 @@ public final class HostJobs implements Jobs {
 
   @Override
   public void start(Job job, Consumer<Function<Now, Event>> onFinished) {
-    if (job instanceof Job.Stop stop) {
-      scripts.stop(stop.run());
-    } else if (job instanceof Job.RunAction remedy) {
-      Optional<Action> action =
-          remedy.order()
-              ? catalog.orders().action(remedy.action())
-              : configuredActions.action(remedy.action());
-      if (remedy.isScript()) {
-        boolean runsAsRoot =
-            remedy.resumed() || action.filter(RootActions::isDelegated).isPresent();
-        scripts.start(remedy, runsAsRoot, () -> runAction(remedy, action), onFinished);
-      } else {
-        actionCalls.execute(() -> onFinished.accept(runAction(remedy, action)::event));
+    switch (job) {
+      case Job.Stop(var run) -> scripts.stop(run);
+      case Job.RunAction remedy -> startAction(remedy, onFinished);
+      case Job.RunChecks _ -> {
+        // Refreshes the time zone, which quiet hours and times in messages also use.
+        var _ = MachineZone.current();
+        cycles.start(onFinished);
       }
+    }
+  }
+
+  private void startAction(Job.RunAction remedy, Consumer<Function<Now, Event>> onFinished) {
+    Optional<Action> action =
+        remedy.order()
+            ? catalog.orders().action(remedy.action())
+            : configuredActions.action(remedy.action());
+    if (remedy.isScript()) {
+      boolean runsAsRoot = remedy.resumed() || action.filter(RootActions::isDelegated).isPresent();
+      scripts.start(remedy, runsAsRoot, () -> runAction(remedy, action), onFinished);
     } else {
-      // Refreshes the time zone, which quiet hours and times in messages also use.
-      var _ = MachineZone.current();
-      cycles.start(onFinished);
+      actionCalls.execute(() -> onFinished.accept(runAction(remedy, action)::event));
     }
   }
 

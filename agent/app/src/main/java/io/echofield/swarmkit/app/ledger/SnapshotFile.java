@@ -162,15 +162,17 @@ final class SnapshotFile {
 
     List<String> describeErrors(BundleReader.End end) {
       List<String> notes = new ArrayList<>();
-      if (end instanceof BundleReader.Broken broken) {
-        notes.add(
-            Texts.format(
-                "%s is damaged at byte %d: %s; %d earlier entries were imported",
-                file, broken.offset(), broken.reason(), importedEntries));
-      } else if (end instanceof BundleReader.Intact whole
-          && manifest.maker().equals(identity.signer().author())
-          && !hasValidSignature(whole)) {
-        notes.add(file + " claims to be from this node, but its signature is wrong");
+      switch (end) {
+        case BundleReader.Broken broken ->
+            notes.add(
+                Texts.format(
+                    "%s is damaged at byte %d: %s; %d earlier entries were imported",
+                    file, broken.offset(), broken.reason(), importedEntries));
+        case BundleReader.Intact whole -> {
+          if (manifest.maker().equals(identity.signer().author()) && !hasValidSignature(whole)) {
+            notes.add(file + " claims to be from this node, but its signature is wrong");
+          }
+        }
       }
       return notes;
     }

@@ -254,14 +254,12 @@ final class RemedyModule extends AbstractModule {
     return Optional.ofNullable(
             isScript ? scriptHandler(job, output) : handlers.get(action.handler()))
         .map(candidate ->
-            candidate instanceof NotifyHandler notify
-                ? notify.forAction(action.name().text())
-                : candidate)
-        .map(candidate ->
-            candidate instanceof RestartHandler restart
-                ? restart.withReporter(output::setText)
-                : candidate)
-        .map(candidate -> candidate instanceof CollectDiagnosticsHandler ? diagnostics : candidate)
+            switch (candidate) {
+              case NotifyHandler notify -> notify.forAction(action.name().text());
+              case RestartHandler restart -> restart.withReporter(output::setText);
+              case CollectDiagnosticsHandler _ -> diagnostics;
+              default -> candidate;
+            })
         .map(local -> rootActions.handler(action, job, local))
         .map(handler ->
             action.handler().equals(PowerHandler.REBOOT) ? withRebootHold(handler) : handler)

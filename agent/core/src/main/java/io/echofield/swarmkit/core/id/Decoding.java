@@ -32,9 +32,9 @@ public final class Decoding {
    */
   public static <T, E extends Exception> T orThrow(Decoded<T> decoded, Function<String, E> failure)
       throws E {
-    if (decoded instanceof Decoded.Accepted<T> good) {
-      return good.value();
-    }
-    throw failure.apply(((Decoded.Rejected<T>) decoded).reason());
+    return switch (decoded) {
+      case Decoded.Accepted(var value) -> value;
+      case Decoded.Rejected(var reason) -> throw failure.apply(reason);
+    };
   }
 }

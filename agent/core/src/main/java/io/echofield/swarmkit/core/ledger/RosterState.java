@@ -443,35 +443,37 @@ public final class RosterState implements Roster {
   }
 
   private void applyChange(RosterVersion.Change change) {
-    Body.RosterItem.Item item = change.item();
-    if (item instanceof Body.RosterItem.Member member) {
-      Author author = verifier.author(member.publicKey());
-      rosterKeyByAuthor.put(author, member.publicKey());
-      headsByRevokedAuthor.remove(author);
-      formerMembers.remove(author);
-      ownAdmissionVersion = author.equals(self) ? version : ownAdmissionVersion;
-      joinedMillisByMember.putIfAbsent(author, change.wallMillis());
-      member(author)
-          .map(Member::name)
-          .filter(old -> !old.equals(member.name()))
-          .ifPresent(old -> formerNames.put(author, old));
-      members.put(
-          author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
-      takeovers.remove(author);
-      if (members.get(author).hasAuthority()) {
-        takeovers.add(0, author);
+    switch (change.item()) {
+      case Body.RosterItem.Member member -> applyMember(member, change);
+      case Body.RosterItem.Revoke revoke -> revoke(revoke);
+      case Body.RosterItem.WrappedKey key when key.member().equals(self) ->
+          grants.add(new KeyGrant(key.keyVersion(), change.epoch(), key.wrapped()));
+      case Body.RosterItem.WrappedKey key -> keyLinks.add(key.wrapped());
+      case Body.RosterItem.Pause pause -> {
+        if (pause.version() >= pauseVersion) {
+          paused = pause.paused() || (paused && pause.version() == pauseVersion);
+          pauseVersion = pause.version();
+        }
       }
-    } else if (item instanceof Body.RosterItem.Revoke revoke) {
-      revoke(revoke);
-    } else if (item instanceof Body.RosterItem.WrappedKey key) {
-      if (key.member().equals(self)) {
-        grants.add(new KeyGrant(key.keyVersion(), change.epoch(), key.wrapped()));
-      } else {
-        keyLinks.add(key.wrapped());
-      }
-    } else if (item instanceof Body.RosterItem.Pause pause && pause.version() >= pauseVersion) {
-      paused = pause.paused() || (paused && pause.version() == pauseVersion);
-      pauseVersion = pause.version();
+    }
+  }
+
+  private void applyMember(Body.RosterItem.Member member, RosterVersion.Change change) {
+    Author author = verifier.author(member.publicKey());
+    rosterKeyByAuthor.put(author, member.publicKey());
+    headsByRevokedAuthor.remove(author);
+    formerMembers.remove(author);
+    ownAdmissionVersion = author.equals(self) ? version : ownAdmissionVersion;
+    joinedMillisByMember.putIfAbsent(author, change.wallMillis());
+    member(author)
+        .map(Member::name)
+        .filter(old -> !old.equals(member.name()))
+        .ifPresent(old -> formerNames.put(author, old));
+    members.put(
+        author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
+    takeovers.remove(author);
+    if (members.get(author).hasAuthority()) {
+      takeovers.add(0, author);
     }
   }
 

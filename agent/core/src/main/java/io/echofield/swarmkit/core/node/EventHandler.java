@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import java.util.List;
 import java.util.Optional;
@@ -104,13 +103,15 @@ final class EventHandler implements Event.Visitor {
   public void frame(Event.FrameReceived received) {
     node.rejections.setTime(node.now.wallMillis());
     node.engine.configure(received.link());
-    Decoded<Frame> decoded = node.parts.frameCodec().decode(received.bytes());
-    if (decoded instanceof Decoded.Accepted<Frame> frame) {
-      frame.value().sender().ifPresent(node.rejections::clearSender);
-      node.engine.receiver(received.link()).onFrame(received.bytes().size(), node.now.monoMillis());
-      core.messages.process(received, frame.value());
-    } else {
-      recordRejection(received.bytes(), ((Decoded.Rejected<Frame>) decoded).reason());
+    switch (node.parts.frameCodec().decode(received.bytes())) {
+      case Decoded.Accepted(var frame) -> {
+        frame.sender().ifPresent(node.rejections::clearSender);
+        node.engine
+            .receiver(received.link())
+            .onFrame(received.bytes().size(), node.now.monoMillis());
+        core.messages.process(received, frame);
+      }
+      case Decoded.Rejected(var reason) -> recordRejection(received.bytes(), reason);
     }
   }
 

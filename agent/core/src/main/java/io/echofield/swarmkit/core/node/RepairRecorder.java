@@ -194,21 +194,25 @@ final class RepairRecorder {
   }
 
   private void write(Decision decision, LedgerWriter writer, Now now) {
-    if (decision instanceof Decision.Begin begin) {
-      begin(begin.episode(), writer, now);
-    } else if (decision instanceof Decision.Repaired cured) {
-      node.ledger
-          .task(cured.task())
-          .filter(task -> !task.isSettled())
-          .ifPresent(task -> markDone(task, cured.episode(), writer));
-    } else if (decision instanceof Decision.Ineffective useless) {
-      String reason = RepairNote.ineffectiveReason(describeReading(useless.episode()));
-      findRunningTask(useless.task())
-          .ifPresent(task -> markFailed(task, RepairNote.of(useless.action(), reason), writer));
-    } else if (decision instanceof Decision.ProblemGone over) {
-      boolean seen = over.episode().problemPresent().isPresent();
-      tasks.cancel(
-          over.task(), seen ? CancelReason.WELL_AGAIN.text() : CancelReason.UNSEEN.text(), writer);
+    switch (decision) {
+      case Decision.Begin begin -> begin(begin.episode(), writer, now);
+      case Decision.Repaired cured ->
+          node.ledger
+              .task(cured.task())
+              .filter(task -> !task.isSettled())
+              .ifPresent(task -> markDone(task, cured.episode(), writer));
+      case Decision.Ineffective useless -> {
+        String reason = RepairNote.ineffectiveReason(describeReading(useless.episode()));
+        findRunningTask(useless.task())
+            .ifPresent(task -> markFailed(task, RepairNote.of(useless.action(), reason), writer));
+      }
+      case Decision.ProblemGone over -> {
+        boolean seen = over.episode().problemPresent().isPresent();
+        tasks.cancel(
+            over.task(),
+            seen ? CancelReason.WELL_AGAIN.text() : CancelReason.UNSEEN.text(),
+            writer);
+      }
     }
   }
 

@@ -494,40 +494,47 @@ final class TaskRunner {
 
   /** Carries out a task's next step. */
   private void applyStep(TaskKey key, TaskView task, boolean order, NextStep step) {
-    if (step instanceof NextStep.Waits waits) {
-      waitingTasks.put(key, waits.reason());
-      dueTasks.wakeAt(key, clocks.timeoutMono(key));
-    } else if (step instanceof NextStep.WaitsForApproval asks) {
-      waitingTasks.put(key, asks.reason());
-      if (!RepairNote.lastApprovalRequest(task).equals(Optional.of(asks.action().text()))) {
-        // Write the approval request to the ledger, so that every node can display it.
-        stepWriter.write(task, new Body.Note(RepairNote.approvalRequestNote(asks.action())));
+    switch (step) {
+      case NextStep.Idle _ -> {}
+      case NextStep.Waits(var reason) -> {
+        waitingTasks.put(key, reason);
+        dueTasks.wakeAt(key, clocks.timeoutMono(key));
       }
-    } else if (step instanceof NextStep.WaitsUntil waits) {
-      waitingTasks.put(key, waits.reason());
-      dueTasks.wakeAt(key, waits.mono());
-    } else if (step instanceof NextStep.WaitsForPrerequisite behind) {
-      waitingTasks.put(key, behind.reason());
-      dueTasks.addDependency(key, behind.prerequisite());
-      if (clocks.hasExchange(behind.prerequisite().key())
-          && task.target().equals(Optional.of(node.self))) {
-        // Queues this task's time request now, so that both answers come with one visit.
-        var _ = nextSteps.judge(task, node.now);
+      case NextStep.WaitsForApproval(var reason, var action) -> {
+        waitingTasks.put(key, reason);
+        if (!RepairNote.lastApprovalRequest(task).equals(Optional.of(action.text()))) {
+          // Write the approval request to the ledger, so that every node can display it.
+          stepWriter.write(task, new Body.Note(RepairNote.approvalRequestNote(action)));
+        }
       }
-    } else if (step instanceof NextStep.WaitsForOtherAction needs) {
-      dueTasks.await(key, order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);
-      dueTasks.wakeAt(key, needs.mono());
-    } else if (step instanceof NextStep.WaitsForClaimLimit needs) {
-      waitingTasks.put(key, needs.reason());
-      dueTasks.await(
-          key,
-          order && !runningActions.isSlotFree(true)
-              ? DueTasks.WaitReason.ORDER_SLOT
-              : DueTasks.WaitReason.CLAIM_SLOT);
-    } else if (step instanceof NextStep.Writes writes) {
-      stepWriter.write(task, writes.life());
-    } else if (step instanceof NextStep.Starts starts) {
-      begin(task, starts);
+      case NextStep.WaitsUntil(var reason, var mono) -> {
+        waitingTasks.put(key, reason);
+        dueTasks.wakeAt(key, mono);
+      }
+      case NextStep.WaitsForPrerequisite(var reason, var prerequisite) -> {
+        waitingTasks.put(key, reason);
+        dueTasks.addDependency(key, prerequisite);
+        if (clocks.hasExchange(prerequisite.key())
+            && task.target().equals(Optional.of(node.self))) {
+          // Queues this task's time request now, so that both answers come with one visit.
+          var _ = nextSteps.judge(task, node.now);
+        }
+      }
+      case NextStep.WaitsForOtherAction(var mono) -> {
+        dueTasks.await(
+            key, order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);
+        dueTasks.wakeAt(key, mono);
+      }
+      case NextStep.WaitsForClaimLimit(var reason) -> {
+        waitingTasks.put(key, reason);
+        dueTasks.await(
+            key,
+            order && !runningActions.isSlotFree(true)
+                ? DueTasks.WaitReason.ORDER_SLOT
+                : DueTasks.WaitReason.CLAIM_SLOT);
+      }
+      case NextStep.Writes(var life) -> stepWriter.write(task, life);
+      case NextStep.Starts starts -> begin(task, starts);
     }
     waitGroupKind(key, task, step).ifPresent(kind -> dueTasks.awaitChange(key, kind));
   }

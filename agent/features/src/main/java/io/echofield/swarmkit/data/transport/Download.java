@@ -228,23 +228,24 @@ public abstract class Download {
     window.markActive(nowMillis);
     losses = 0;
     runOrFail(() -> {
-      if (content instanceof Part part) {
-        // A part that does not expand counts as lost.
-        Optional<Bytes> bytes = part.content();
-        if (bytes.isPresent()) {
-          window.onPartReceived(
-              stream,
-              part.round(),
-              part.offset(),
-              bytes.get().size(),
-              part.bytes().size(),
-              nowMillis);
-          onPart(new Part(part.round(), part.offset(), bytes.get()), nowMillis);
+      switch (content) {
+        case Part part -> {
+          // A part that does not expand counts as lost.
+          Optional<Bytes> bytes = part.content();
+          if (bytes.isPresent()) {
+            window.onPartReceived(
+                stream,
+                part.round(),
+                part.offset(),
+                bytes.get().size(),
+                part.bytes().size(),
+                nowMillis);
+            onPart(new Part(part.round(), part.offset(), bytes.get()), nowMillis);
+          }
         }
-      } else if (content instanceof Offer offer) {
-        onOffer(offer, window);
-      } else if (content instanceof Refusal reason) {
-        onRefusal(reason, window, nowMillis);
+        case Offer offer -> onOffer(offer, window);
+        case Refusal reason -> onRefusal(reason, window, nowMillis);
+        case Request _, TransferMessage.Receipt _ -> {}
       }
     });
   }

@@ -43,14 +43,26 @@ final class RepairEventFinder {
     List<StoredEntry> entries = node.ledger().reader().arrivals(cursor, ENTRIES_MAX);
     for (StoredEntry stored : entries) {
       cursor = Math.max(cursor, stored.arrival());
-      if (stored.entry().body() instanceof Body.Note
-          || (stored.entry().body() instanceof Body.Result result
-              && RepairNote.dryRunIn(result.text()).isPresent())
-          || stored.entry().body() instanceof Body.Cancel) {
+      if (mayBeEvent(stored.entry().body())) {
         toEvent(stored.entry(), node).ifPresent(found::add);
       }
     }
     return found;
+  }
+
+  private static boolean mayBeEvent(Body body) {
+    return switch (body) {
+      case Body.Note _, Body.Cancel _ -> true;
+      case Body.Result result -> RepairNote.dryRunIn(result.text()).isPresent();
+      case Body.Create _,
+          Body.Edit _,
+          Body.Life _,
+          Body.Reopen _,
+          Body.Approve _,
+          Body.EpochStart _,
+          Body.RosterItem _ ->
+          false;
+    };
   }
 
   private static Optional<FleetEvent> toEvent(Entry entry, SwarmNode node) {

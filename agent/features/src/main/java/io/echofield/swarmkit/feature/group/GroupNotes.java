@@ -147,41 +147,43 @@ final class GroupNotes {
   }
 
   private void apply(StoredEntry stored, GroupNote note) {
-    if (note instanceof GroupNote.Added added) {
-      if (added.carried()) {
-        carried.addAll(added.indexes());
-      }
-      for (int i = 0; i < added.keys().size(); i++) {
-        int index = added.indexes().get(i);
-        if (index < machineCount && taskByIndex.putIfAbsent(index, added.keys().get(i)) == null) {
-          addedArrivalByIndex.put(index, stored.arrival());
+    switch (note) {
+      case GroupNote.Added added -> {
+        if (added.carried()) {
+          carried.addAll(added.indexes());
+        }
+        for (int i = 0; i < added.keys().size(); i++) {
+          int index = added.indexes().get(i);
+          if (index < machineCount && taskByIndex.putIfAbsent(index, added.keys().get(i)) == null) {
+            addedArrivalByIndex.put(index, stored.arrival());
+          }
         }
       }
-    } else if (note instanceof GroupNote.Cancelled cancel) {
-      cancelReason = Optional.of(cancel.reason());
-    } else if (note.equals(GroupNote.Mark.ENDED)) {
-      ended = true;
-    } else if (note instanceof GroupNote.Scripts scripts && scriptsNote.isEmpty()) {
-      scriptsNote = Optional.of(new AcceptedTexts(scripts, stored.entry().hlc()));
-    } else {
-      unverified.add(new Unverified(stored, note));
+      case GroupNote.Cancelled(var reason) -> cancelReason = Optional.of(reason);
+      case GroupNote.Mark mark when mark == GroupNote.Mark.ENDED -> ended = true;
+      case GroupNote.Scripts scripts when scriptsNote.isEmpty() ->
+          scriptsNote = Optional.of(new AcceptedTexts(scripts, stored.entry().hlc()));
+      case GroupNote.Scripts _, GroupNote.Checked _, GroupNote.Continued _, GroupNote.Mark _ ->
+          unverified.add(new Unverified(stored, note));
     }
   }
 
   private void applyVerified(StoredEntry stored, GroupNote note) {
-    if (note instanceof GroupNote.Scripts scripts) {
-      HybridTime time = stored.entry().hlc();
-      scriptsNote =
-          scriptsNote.map(
-              known -> known.time().compareTo(time) > 0 ? known : new AcceptedTexts(scripts, time));
-    } else if (note instanceof GroupNote.Checked check) {
-      checked.add(check.index());
-    } else if (note instanceof GroupNote.Continued next) {
-      lastResumedNumber = Math.max(lastResumedNumber, next.stop());
-      next.skipped()
-          .forEach(index -> skippedArrivalByIndex.merge(index, stored.arrival(), Math::max));
-    } else if (note.equals(GroupNote.Mark.APPROVED)) {
-      approved = true;
+    switch (note) {
+      case GroupNote.Scripts scripts -> {
+        HybridTime time = stored.entry().hlc();
+        scriptsNote =
+            scriptsNote.map(known ->
+                known.time().compareTo(time) > 0 ? known : new AcceptedTexts(scripts, time));
+      }
+      case GroupNote.Checked(var index) -> checked.add(index);
+      case GroupNote.Continued next -> {
+        lastResumedNumber = Math.max(lastResumedNumber, next.stop());
+        next.skipped()
+            .forEach(index -> skippedArrivalByIndex.merge(index, stored.arrival(), Math::max));
+      }
+      case GroupNote.Mark mark when mark == GroupNote.Mark.APPROVED -> approved = true;
+      case GroupNote.Added _, GroupNote.Cancelled _, GroupNote.Mark _ -> {}
     }
   }
 

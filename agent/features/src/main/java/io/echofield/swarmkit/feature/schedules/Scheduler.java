@@ -385,18 +385,20 @@ final class Scheduler {
   }
 
   private void applyVerdict(KeptSchedule one, ExecutionGate.Verdict verdict) {
-    if (verdict instanceof ExecutionGate.Refuse refusal) {
-      one.times.markHandled();
-      one.log.startedMillis = now.wallMillis();
-      one.onStarted(now.monoMillis());
-      finish(one, new RunResult(false, refusal.reason()));
-    } else if (verdict instanceof ExecutionGate.Wait wait) {
-      one.recordWait(wait.reason(), now.monoMillis());
-      if (wait.reason().is(WaitCode.WAIT_APPROVAL)) {
-        requestApproval(one);
+    switch (verdict) {
+      case ExecutionGate.Refuse refusal -> {
+        one.times.markHandled();
+        one.log.startedMillis = now.wallMillis();
+        one.onStarted(now.monoMillis());
+        finish(one, new RunResult(false, refusal.reason()));
       }
-    } else {
-      start(one);
+      case ExecutionGate.Wait wait -> {
+        one.recordWait(wait.reason(), now.monoMillis());
+        if (wait.reason().is(WaitCode.WAIT_APPROVAL)) {
+          requestApproval(one);
+        }
+      }
+      case ExecutionGate.Run _ -> start(one);
     }
   }
 

@@ -161,10 +161,12 @@ record Rollout(
     }
     List<String> texts = new ArrayList<>();
     for (Decoded<String> text : List.of(TextParts.join(found), newer.get(), packed.get())) {
-      if (text instanceof Decoded.Rejected<String> fault) {
-        return Optional.of(new Decoded.Rejected<>(fault.reason()));
+      switch (text) {
+        case Decoded.Accepted(var value) -> texts.add(value);
+        case Decoded.Rejected(var reason) -> {
+          return Optional.of(new Decoded.Rejected<>(reason));
+        }
       }
-      texts.add(((Decoded.Accepted<String>) text).value());
     }
     String yaml = new SplitText(texts.get(0), texts.get(1)).original();
     return Optional.of(new Decoded.Accepted<>(SharedContent.of(yaml, texts.get(2))));

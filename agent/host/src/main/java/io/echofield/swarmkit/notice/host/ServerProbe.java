@@ -60,26 +60,35 @@ final class ServerProbe {
   /** Returns why there was no answer, in one line without the address. */
   static String reason(Throwable e, Address service) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
-        return "cannot resolve the host name of " + service.name();
-      } else if (cause instanceof SocketTimeoutException) {
-        return service.name() + " did not answer in time";
-      } else if (cause instanceof NoRouteToHostException) {
-        return "there is no route to " + service.name();
-      } else if (cause instanceof SSLException) {
-        String why = rootMessage(cause);
-        if (why.contains("plaintext connection") && service.service() == Address.Service.NTFY) {
-          // In Apprise, ntfy:// means plain HTTP.
-          return service.name() + " answers without TLS; for such a server write ntfy+http://";
+      switch (cause) {
+        case UnknownHostException _, UnresolvedAddressException _ -> {
+          return "cannot resolve the host name of " + service.name();
         }
-        return why.contains("certification path")
-            ? "this machine does not trust the certificate of "
-                + service.name()
-                + LoginPage.CAPTIVE_PORTAL_HINT
-            : "no secure connection to " + service.name() + ": " + why;
+        case SocketTimeoutException _ -> {
+          return service.name() + " did not answer in time";
+        }
+        case NoRouteToHostException _ -> {
+          return "there is no route to " + service.name();
+        }
+        case SSLException _ -> {
+          return tlsReason(rootMessage(cause), service);
+        }
+        default -> {}
       }
     }
     return "no connection to " + service.name() + ": " + rootMessage(e);
+  }
+
+  private static String tlsReason(String why, Address service) {
+    if (why.contains("plaintext connection") && service.service() == Address.Service.NTFY) {
+      // In Apprise, ntfy:// means plain HTTP.
+      return service.name() + " answers without TLS; for such a server write ntfy+http://";
+    }
+    return why.contains("certification path")
+        ? "this machine does not trust the certificate of "
+            + service.name()
+            + LoginPage.CAPTIVE_PORTAL_HINT
+        : "no secure connection to " + service.name() + ": " + why;
   }
 
   /**

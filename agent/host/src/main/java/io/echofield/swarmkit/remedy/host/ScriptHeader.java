@@ -67,10 +67,12 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
       }
       Decoded<ScriptHeader> next =
           inHeader ? header.applyHeaderLine(line, seenKeys) : header.checkBodyLine(line);
-      if (next instanceof Decoded.Rejected<ScriptHeader> fault) {
-        return new Decoded.Rejected<>("line " + (i + 1) + ": " + fault.reason());
+      switch (next) {
+        case Decoded.Accepted(var value) -> header = value;
+        case Decoded.Rejected(var reason) -> {
+          return new Decoded.Rejected<>("line " + (i + 1) + ": " + reason);
+        }
       }
-      header = ((Decoded.Accepted<ScriptHeader>) next).value();
       if (header.asRoot && header.timeoutMillis > TIMEOUT_MILLIS_MAX) {
         return new Decoded.Rejected<>(
             "line "

@@ -149,20 +149,20 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
           "no answer from " + endpoint + " in time",
           "check the network between this node and the other one, and the address");
     }
-    if (e instanceof NoRouteToHostException) {
-      return temporary(
-          "no route to " + endpoint, "check that it is on, the network, and the address");
-    }
-    if (e instanceof ConnectException) {
-      return temporary(
-          "nothing listens on " + endpoint,
-          "start the other node with http.links, or correct the address");
-    }
-    return temporary(
-        "the call to " + endpoint + " was interrupted: " + safeMessage(e),
-        address.startsWith("http:")
-            ? "check that the other node is running; this port may require https://"
-            : "check that the other node is running");
+    return switch (e) {
+      case NoRouteToHostException _ ->
+          temporary("no route to " + endpoint, "check that it is on, the network, and the address");
+      case ConnectException _ ->
+          temporary(
+              "nothing listens on " + endpoint,
+              "start the other node with http.links, or correct the address");
+      default ->
+          temporary(
+              "the call to " + endpoint + " was interrupted: " + safeMessage(e),
+              address.startsWith("http:")
+                  ? "check that the other node is running; this port may require https://"
+                  : "check that the other node is running");
+    };
   }
 
   /** The client's own timeout ends with the headers, so a slow body raises another exception. */

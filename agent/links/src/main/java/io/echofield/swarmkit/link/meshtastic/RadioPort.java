@@ -56,11 +56,11 @@ final class RadioPort {
   }
 
   static RadioPort open(RadioAddress address) throws IOException, InterruptedException {
-    if (address instanceof RadioAddress.Network network) {
-      return connect(network);
-    }
-    return SerialPort.open(
-        address instanceof RadioAddress.Device device ? device.path() : UsbRadios.findSingle());
+    return switch (address) {
+      case RadioAddress.Network network -> connect(network);
+      case RadioAddress.Device(var path) -> SerialPort.open(path);
+      case RadioAddress.Usb _ -> SerialPort.open(UsbRadios.findSingle());
+    };
   }
 
   private static RadioPort connect(RadioAddress.Network radio) throws IOException {

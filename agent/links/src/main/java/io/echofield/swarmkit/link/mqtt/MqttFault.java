@@ -155,63 +155,68 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
 
   /** Describes a failure in a layer below MQTT: TCP, proxy, TLS or WebSocket. */
   static MqttFault ofDial(IOException e, Parties parties) {
-    if (e instanceof ProxyException refused) {
-      return new MqttFault(refused.getMessage(), refused.advice(), refused.isPermanent());
-    }
-    if (e instanceof NoAnswerException none) {
-      List<MqttFault> faults = new ArrayList<>();
-      none.failures()
-          .forEach((address, failure) ->
-              faults.add(ofDial(failure, parties.withAddress(address.text()))));
-      return new MqttFault(
-          faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
-          faults.get(0).advice(),
-          faults.stream().allMatch(MqttFault::isPersistent));
-    }
-    String address = parties.address();
-    if (e instanceof NoWebSocketException none) {
-      return none.fault(address, parties.tls());
-    }
+    return switch (e) {
+      case ProxyException refused ->
+          new MqttFault(refused.getMessage(), refused.advice(), refused.isPermanent());
+      case NoAnswerException none -> ofEachAddress(none, parties);
+      case NoWebSocketException none -> none.fault(parties.address(), parties.tls());
+      case NoTlsException none -> ofMissingTls(none, parties);
+      default ->
+          TlsFault.of(e, "broker", parties.address(), parties.client().map(Supplier::get))
+              .map(tls -> new MqttFault(tls.reason(), tls.next(), !TlsFault.mayOfferAnotherKey(e)))
+              .orElseGet(() -> ofNetwork(e, parties.address()));
+    };
+  }
+
+  private static MqttFault ofEachAddress(NoAnswerException none, Parties parties) {
+    List<MqttFault> faults = new ArrayList<>();
+    none.failures()
+        .forEach(
+            (address, failure) -> faults.add(ofDial(failure, parties.withAddress(address.text()))));
+    return new MqttFault(
+        faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
+        faults.get(0).advice(),
+        faults.stream().allMatch(MqttFault::isPersistent));
+  }
+
+  private static MqttFault ofMissingTls(NoTlsException e, Parties parties) {
     Optional<TlsClient> client = parties.client().map(Supplier::get);
     // The server does speak TLS if it requested a certificate, or closed while this node was
     // writing.
     boolean answered =
         client.filter(TlsClient::certificateRequested).isPresent()
             || BROKEN_PIPE.equals(e.getMessage());
-    if (e instanceof NoTlsException && answered && client.isPresent()) {
+    if (answered && client.isPresent()) {
       return persistent(TlsFault.ofAbortedHandshake(parties.broker(), client.get()));
     }
-    if (e instanceof NoTlsException) {
-      // Behind a proxy, a slow link looks like a silent server. The next attempt waits longer.
-      return new MqttFault(
-          address + " does not answer with TLS",
-          "check the address and the port; this port may require mqtt://"
-              + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""),
-          !Dialler.isTimeout(e));
-    }
-    Optional<TlsFault> tls = TlsFault.of(e, "broker", address, client);
-    if (tls.isPresent()) {
-      return new MqttFault(tls.get().reason(), tls.get().next(), !TlsFault.mayOfferAnotherKey(e));
-    }
-    if (e instanceof UnknownHostException) {
-      return temporary(
-          "the host name of " + address + " is not known",
-          "check the name, or the name service of this machine");
-    }
-    if (e instanceof ConnectException) {
-      return temporary(
-          "nothing listens on " + address, "start the broker there or correct the address");
-    }
-    if (e instanceof SocketTimeoutException) {
-      return temporary(
-          "no answer from " + address + " in time",
-          "check that the broker's machine is on, the network to it, and its address");
-    }
-    if (e instanceof NoRouteToHostException) {
-      return temporary(
-          "no route to " + address, "check that its machine is on, the network, and the address");
-    }
-    return temporary("cannot connect to " + address + ": " + e.getMessage(), "");
+
+    // Behind a proxy, a slow link looks like a silent server. The next attempt waits longer.
+    return new MqttFault(
+        parties.address() + " does not answer with TLS",
+        "check the address and the port; this port may require mqtt://"
+            + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""),
+        !Dialler.isTimeout(e));
+  }
+
+  private static MqttFault ofNetwork(IOException e, String address) {
+    return switch (e) {
+      case UnknownHostException _ ->
+          temporary(
+              "the host name of " + address + " is not known",
+              "check the name, or the name service of this machine");
+      case ConnectException _ ->
+          temporary(
+              "nothing listens on " + address, "start the broker there or correct the address");
+      case SocketTimeoutException _ ->
+          temporary(
+              "no answer from " + address + " in time",
+              "check that the broker's machine is on, the network to it, and its address");
+      case NoRouteToHostException _ ->
+          temporary(
+              "no route to " + address,
+              "check that its machine is on, the network, and the address");
+      default -> temporary("cannot connect to " + address + ": " + e.getMessage(), "");
+    };
   }
 
   /** Returns the fault if a broker accepted this node but did not answer correctly afterwards. */

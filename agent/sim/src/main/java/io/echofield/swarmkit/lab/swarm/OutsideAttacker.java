@@ -191,14 +191,20 @@ public final class OutsideAttacker implements SwarmWatcher {
           default ->
               new Body.RosterItem(2, 1, new Body.RosterItem.Revoke(victim.author(), List.of()));
         };
-    if (body instanceof Body.Create) {
-      task = Bytes.EMPTY;
-    } else if (body instanceof Body.RosterItem) {
-      task = TaskId.ROSTER.bytes();
-    } else if (body instanceof Body.Life) {
-      task = task.slice(0, 8);
-    }
-    Draft draft = new Draft(log, 1 + random.nextInt(SEQ_MAX), 0, task, time(), body);
+    Bytes reference =
+        switch (body) {
+          case Body.Create _, Body.EpochStart _ -> Bytes.EMPTY;
+          case Body.RosterItem _ -> TaskId.ROSTER.bytes();
+          case Body.Life _ -> task.slice(0, 8);
+          case Body.Edit _,
+              Body.Cancel _,
+              Body.Reopen _,
+              Body.Approve _,
+              Body.Note _,
+              Body.Result _ ->
+              task;
+        };
+    Draft draft = new Draft(log, 1 + random.nextInt(SEQ_MAX), 0, reference, time(), body);
     return swarm.parts().codec().compose(draft, impersonate(log.author()));
   }
 

@@ -53,11 +53,10 @@ public final class EnrolmentDispatcher implements Enrolment {
       return;
     }
     EnrolMessage decoded = accepted.value();
-    if (decoded instanceof EnrolMessage.JoinRequest request) {
-      joinHandler.accept(link, request);
-    } else if (decoded instanceof EnrolMessage.KeyRequest
-        || decoded instanceof EnrolMessage.KeyAnswer) {
-      keyHandler.accept(link, decoded);
+    switch (decoded) {
+      case EnrolMessage.JoinRequest request -> joinHandler.accept(link, request);
+      case EnrolMessage.KeyRequest _, EnrolMessage.KeyAnswer _ -> keyHandler.accept(link, decoded);
+      case EnrolMessage.JoinAnswer _ -> {}
     }
   }
 }

@@ -34,17 +34,22 @@ public final class CollectPreflight {
     }
     for (SourceSetting source : sources) {
       String key = CollectModule.SOURCES.key(source);
-      if (source instanceof FolderSetting folder) {
-        filterFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
-        folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
-      } else if (source instanceof TopicSetting topics && topics.broker().isPresent()) {
-        Preflight.checkBrokerFiles(topics.broker().get())
-            .forEach(fault -> warn.accept(key, key + ": " + fault));
-      } else if (!settings.broker().enabled()) {
-        warn.accept(
-            key,
-            key
-                + ": this machine has no embedded broker; set broker.enabled, or add broker: mqtt://127.0.0.1");
+      switch (source) {
+        case FolderSetting folder -> {
+          filterFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
+          folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
+        }
+        case TopicSetting topics when topics.broker().isPresent() ->
+            Preflight.checkBrokerFiles(topics.broker().get())
+                .forEach(fault -> warn.accept(key, key + ": " + fault));
+        case TopicSetting _ -> {
+          if (!settings.broker().enabled()) {
+            warn.accept(
+                key,
+                key
+                    + ": this machine has no embedded broker; set broker.enabled, or add broker: mqtt://127.0.0.1");
+          }
+        }
       }
       overlaps(source, sources).forEach(line -> warn.accept(key, line));
     }

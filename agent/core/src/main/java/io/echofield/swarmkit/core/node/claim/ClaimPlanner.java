@@ -287,14 +287,14 @@ public final class ClaimPlanner {
     }
     ExecutionGate.Verdict verdict =
         gate.judge(ExecutionGate.Request.of(task), node.self, node.roster, now.wallMillis());
-    if (verdict instanceof ExecutionGate.Run run) {
-      return TaskSteps.start(task, node.self)
-          .<NextStep>map(life -> new NextStep.Starts(life, task.body().action(), run))
-          .orElseGet(NextStep.Idle::new);
-    } else if (verdict instanceof ExecutionGate.Wait wait) {
-      return new NextStep.WaitsUntil(wait.reason(), startDeadlineMono);
-    }
-    return release(task);
+    return switch (verdict) {
+      case ExecutionGate.Run run ->
+          TaskSteps.start(task, node.self)
+              .<NextStep>map(life -> new NextStep.Starts(life, task.body().action(), run))
+              .orElseGet(NextStep.Idle::new);
+      case ExecutionGate.Wait(var reason) -> new NextStep.WaitsUntil(reason, startDeadlineMono);
+      case ExecutionGate.Refuse _ -> release(task);
+    };
   }
 
   /** Returns why a claim must still wait for competing claims; empty if it has settled. */

@@ -157,16 +157,14 @@ public final class RangesAnswer {
 
   private void processRange(Bytes lower, Range range) {
     Bytes upper = range.upper();
-    Content content = range.content();
-    if (content instanceof Content.Fingerprint fingerprint) {
-      compare(lower, upper, fingerprint.bits());
-    } else if (content instanceof Content.Items items) {
-      compare(lower, upper, items.ids());
-    } else {
-      if (content instanceof Content.Empty) {
+    switch (range.content()) {
+      case Content.Fingerprint(var bits) -> compare(lower, upper, bits);
+      case Content.Items(var ids) -> compare(lower, upper, ids);
+      case Content.Empty _ -> {
         pushRange(lower, upper);
+        skip(upper);
       }
-      skip(upper);
+      case Content.Skip _ -> skip(upper);
     }
   }
 

@@ -86,15 +86,11 @@ public final class StoreFailures {
   }
 
   private static String reasonOf(IOException cause) {
-    if (cause instanceof FileAlreadyExistsException) {
-      return "a file with that name exists";
-    }
-    if (cause instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    if (cause instanceof FileSystemException failure && failure.getReason() != null) {
-      return failure.getReason();
-    }
-    return String.valueOf(cause.getMessage());
+    return switch (cause) {
+      case FileAlreadyExistsException _ -> "a file with that name exists";
+      case AccessDeniedException _ -> "permission denied";
+      case FileSystemException failure when failure.getReason() != null -> failure.getReason();
+      default -> String.valueOf(cause.getMessage());
+    };
   }
 }

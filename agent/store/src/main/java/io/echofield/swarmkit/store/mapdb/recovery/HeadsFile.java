@@ -150,10 +150,18 @@ public final class HeadsFile {
 
   /** Whether an entry can make another node run a task. */
   private static boolean isOrder(Entry entry) {
-    Body body = entry.body();
-    return body instanceof Body.Create create
-        ? !create.target().equals(Optional.of(entry.author()))
-        : body instanceof Body.Edit || body instanceof Body.Reopen;
+    return switch (entry.body()) {
+      case Body.Create create -> !create.target().equals(Optional.of(entry.author()));
+      case Body.Edit _, Body.Reopen _ -> true;
+      case Body.Life _,
+          Body.Cancel _,
+          Body.Approve _,
+          Body.Note _,
+          Body.Result _,
+          Body.EpochStart _,
+          Body.RosterItem _ ->
+          false;
+    };
   }
 
   private void save(boolean sync) {

@@ -137,8 +137,20 @@ public final class WriteBatch {
   }
 
   private static boolean isRemoval(Write write) {
-    return write instanceof Write.ForgetPeer
-        || (write instanceof Write.Due due && !due.due())
-        || (write instanceof Write.Log log && log.state().count() == 0);
+    return switch (write) {
+      case Write.ForgetPeer _ -> true;
+      case Write.Due(_, var due) -> !due;
+      case Write.Log(var state) -> state.count() == 0;
+      case Write.Append _,
+          Write.Live _,
+          Write.Digest _,
+          Write.Cursor _,
+          Write.PutPeer _,
+          Write.Counter _,
+          Write.Healing _,
+          Write.PutFloor _,
+          Write.Remove _ ->
+          false;
+    };
   }
 }

@@ -245,19 +245,16 @@ public final class CommandLineRun {
               "to start a node, run: echofield agent run OPTIONS",
               thrown));
     }
-    String line;
-    if (thrown instanceof UnmatchedArgumentException unmatched) {
-      line = unmatchedMessage(spec, unmatched);
-    } else if (thrown instanceof MissingParameterException missing
-        && !missing.getMissing().isEmpty()) {
-      line = missingMessage(spec, missing);
-    } else {
-      line = simplifyMessage(thrown.getMessage());
-    }
-    if (thrown instanceof OverwrittenOptionException twice
-        && twice.getOverwritten() instanceof OptionSpec option) {
-      line = RepeatedOptions.errorMessage(option.longestName());
-    }
+    String line =
+        switch (thrown) {
+          case UnmatchedArgumentException unmatched -> unmatchedMessage(spec, unmatched);
+          case MissingParameterException missing when !missing.getMissing().isEmpty() ->
+              missingMessage(spec, missing);
+          case OverwrittenOptionException twice
+              when twice.getOverwritten() instanceof OptionSpec option ->
+              RepeatedOptions.errorMessage(option.longestName());
+          default -> simplifyMessage(thrown.getMessage());
+        };
     if (spec.userObject() instanceof CheckCommand) {
       return CheckCommand.reportUnknown(globals, line + "; see echofield check --help");
     }

@@ -43,26 +43,37 @@ final class StepsNeverLower extends Checker {
     List<StoredEntry> held =
         node.core().ledger().reader().history(entry.key().get(), 0, Integer.MAX_VALUE);
     Optional<TaskView> view = node.core().ledger().task(entry.key().get());
-    if (entry.body() instanceof Body.Life life) {
-      held.forEach(stored -> compare(node, life, stored.entry()));
-      if (view.filter(task -> isValidNextStep(life, task) || endsOwnAttempt(node, life, held))
-          .isEmpty()) {
-        reportViolation(node, "wrote " + describeStep(life) + " over " + describeState(view));
-      }
-    } else if (entry.body() instanceof Body.Reopen reopen) {
-      if (view.filter(task -> reopen.gen() == task.gen() + 1).isEmpty()) {
-        reportViolation(
-            node, "reopened as generation " + reopen.gen() + " over " + describeState(view));
-      }
-    } else if (entry.body() instanceof Body.Edit edit) {
-      for (StoredEntry stored : held) {
-        if (stored.entry().body() instanceof Body.Edit seen
-            && stored.signatureValid()
-            && mayEdit(node, stored.entry().author(), view)
-            && seen.spec().version() >= edit.spec().version()) {
-          reportViolation(node, "edited version " + edit.spec().version() + " over a newer one");
+    switch (entry.body()) {
+      case Body.Life life -> {
+        held.forEach(stored -> compare(node, life, stored.entry()));
+        if (view.filter(task -> isValidNextStep(life, task) || endsOwnAttempt(node, life, held))
+            .isEmpty()) {
+          reportViolation(node, "wrote " + describeStep(life) + " over " + describeState(view));
         }
       }
+      case Body.Reopen reopen -> {
+        if (view.filter(task -> reopen.gen() == task.gen() + 1).isEmpty()) {
+          reportViolation(
+              node, "reopened as generation " + reopen.gen() + " over " + describeState(view));
+        }
+      }
+      case Body.Edit edit -> {
+        for (StoredEntry stored : held) {
+          if (stored.entry().body() instanceof Body.Edit seen
+              && stored.signatureValid()
+              && mayEdit(node, stored.entry().author(), view)
+              && seen.spec().version() >= edit.spec().version()) {
+            reportViolation(node, "edited version " + edit.spec().version() + " over a newer one");
+          }
+        }
+      }
+      case Body.Create _,
+          Body.Cancel _,
+          Body.Approve _,
+          Body.Note _,
+          Body.Result _,
+          Body.EpochStart _,
+          Body.RosterItem _ -> {}
     }
   }
 
