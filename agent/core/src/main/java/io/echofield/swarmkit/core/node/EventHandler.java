@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Passes each event to the parts of the node that it concerns. Not thread-safe. */
-final class EventHandler implements Event.Visitor {
+final class EventHandler {
   private final NodeCore core;
   private final NodeContext node;
 
@@ -23,8 +23,35 @@ final class EventHandler implements Event.Visitor {
     this.node = node;
   }
 
-  @Override
-  public void tick(Event.Tick tick) {
+  void handle(Event event) {
+    long mono = node.now.monoMillis();
+    switch (event) {
+      case Event.Tick _ -> tick();
+      case Event.LinkUp up -> linkUp(up);
+      case Event.LinkDown down -> linkDown(down);
+      case Event.LinkAdded added -> linkAdded(added);
+      case Event.LinkRemoved removed -> linkRemoved(removed);
+      case Event.LinkRefused(_, var link) -> node.engine.onRefused(link, mono);
+      case Event.LinkSlowed(_, var link, var factor) -> node.engine.setIntervalFactor(link, factor);
+      case Event.LinkPaced(_, var link, var limits) -> node.engine.updateLimits(link, limits, mono);
+      case Event.RelayedMembersChanged(_, var members) ->
+          core.relayedNodes.setAlwaysRelayed(members, node.now);
+      case Event.FrameReceived received -> frame(received);
+      case Event.PeerVanished vanished -> peerVanished(vanished);
+      case Event.PeerReturned returned -> peerReturned(returned);
+      case Event.HealthDocumentReceived received -> healthDocumentReceived(received);
+      case Event.CheckFinished checked ->
+          core.reporter.onCheckFinished(checked, core.uptimeSeconds());
+      case Event.ActionFinished finished -> actionFinished(finished);
+      case Event.StoreReadOnly _ -> storeReadOnly();
+      case Event.StoreWritable _ -> storeWritable();
+      case Event.UsageMeasured measured -> usageMeasured(measured);
+      case Event.CommandReceived(_, var id, var command) ->
+          node.out.reply(new Reply(id, core.commands.execute(command)));
+    }
+  }
+
+  private void tick() {
     core.writer.runner().onTick(node.now);
     if (node.storeMode.writable() && node.ledger.mayWrite(node.self)) {
       core.writer.runner().runningActions().recordDuplicateRuns(core.writer);
@@ -32,8 +59,7 @@ final class EventHandler implements Event.Visitor {
     core.profile.pollIfDue(node.now);
   }
 
-  @Override
-  public void linkUp(Event.LinkUp linkUp) {
+  private void linkUp(Event.LinkUp linkUp) {
     node.engine.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
     core.gateway.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
     core.relayedNodes.linkUp(linkUp.link(), linkUp.limits());
@@ -41,8 +67,7 @@ final class EventHandler implements Event.Visitor {
     core.reporter.linkUp(linkUp.link(), node.now.monoMillis());
   }
 
-  @Override
-  public void linkDown(Event.LinkDown linkDown) {
+  private void linkDown(Event.LinkDown linkDown) {
     long mono = node.now.monoMillis();
     List<Author> peers = node.engine.reachability().reachablePeers(linkDown.link(), mono);
     node.engine.linkDown(linkDown.link());
@@ -61,16 +86,14 @@ final class EventHandler implements Event.Visitor {
     }
   }
 
-  @Override
-  public void linkAdded(Event.LinkAdded linkAdded) {
+  private void linkAdded(Event.LinkAdded linkAdded) {
     node.engine.markInUse(linkAdded.link());
     if (linkAdded.fallback()) {
       node.engine.addFallbackLink(linkAdded.link());
     }
   }
 
-  @Override
-  public void linkRemoved(Event.LinkRemoved linkRemoved) {
+  private void linkRemoved(Event.LinkRemoved linkRemoved) {
     node.engine.remove(linkRemoved.link());
     core.relayedNodes.linkRemoved(linkRemoved.link());
     core.gateway.linkRemoved(linkRemoved.link());
@@ -79,28 +102,7 @@ final class EventHandler implements Event.Visitor {
     suspectUnreachablePeers();
   }
 
-  @Override
-  public void relayedMembersChanged(Event.RelayedMembersChanged carries) {
-    core.relayedNodes.setAlwaysRelayed(carries.members(), node.now);
-  }
-
-  @Override
-  public void linkRefused(Event.LinkRefused linkRefused) {
-    node.engine.onRefused(linkRefused.link(), node.now.monoMillis());
-  }
-
-  @Override
-  public void linkSlowed(Event.LinkSlowed slowed) {
-    node.engine.setIntervalFactor(slowed.link(), slowed.intervalFactor());
-  }
-
-  @Override
-  public void linkPaced(Event.LinkPaced paced) {
-    node.engine.updateLimits(paced.link(), paced.limits(), node.now.monoMillis());
-  }
-
-  @Override
-  public void frame(Event.FrameReceived received) {
+  private void frame(Event.FrameReceived received) {
     node.rejections.setTime(node.now.wallMillis());
     node.engine.configure(received.link());
     switch (node.parts.frameCodec().decode(received.bytes())) {
@@ -132,15 +134,13 @@ final class EventHandler implements Event.Visitor {
     }
   }
 
-  @Override
-  public void peerVanished(Event.PeerVanished vanished) {
+  private void peerVanished(Event.PeerVanished vanished) {
     if (core.peers.onVanished(vanished)) {
       announcePresence();
     }
   }
 
-  @Override
-  public void peerReturned(Event.PeerReturned returned) {
+  private void peerReturned(Event.PeerReturned returned) {
     if (core.peers.onReturned(returned)) {
       announcePresence();
     }
@@ -151,8 +151,7 @@ final class EventHandler implements Event.Visitor {
     core.relayedNodes.onChanged(node.now);
   }
 
-  @Override
-  public void healthDocumentReceived(Event.HealthDocumentReceived shown) {
+  private void healthDocumentReceived(Event.HealthDocumentReceived shown) {
     if (shown.node().equals(node.settings.node())) {
       core.reporter.onOwnDocument(shown);
     } else {
@@ -160,13 +159,7 @@ final class EventHandler implements Event.Visitor {
     }
   }
 
-  @Override
-  public void checkFinished(Event.CheckFinished checked) {
-    core.reporter.onCheckFinished(checked, core.uptimeSeconds());
-  }
-
-  @Override
-  public void actionFinished(Event.ActionFinished remedied) {
+  private void actionFinished(Event.ActionFinished remedied) {
     Optional<RunningActions.Run> run =
         node.storeMode.writable()
             ? core.writer.runner().onJobFinished(remedied.task(), remedied.gen(), remedied.term())
@@ -187,15 +180,13 @@ final class EventHandler implements Event.Visitor {
         .endDuplicateRun(run.get(), remedied.done(), remedied.text(), core.writer);
   }
 
-  @Override
-  public void storeReadOnly(Event.StoreReadOnly readOnly) {
+  private void storeReadOnly() {
     node.engine.setCanStore(node.storeMode.writable(), node.now.monoMillis());
     core.writer.runner().waitingTasks().recheckAll();
     reportStoreHealth();
   }
 
-  @Override
-  public void storeWritable(Event.StoreWritable writable) {
+  private void storeWritable() {
     node.storeMode.set(Optional.empty());
     core.checkContinuity();
     // Force a write, because only a write can show whether the store works again.
@@ -205,8 +196,7 @@ final class EventHandler implements Event.Visitor {
     reportStoreHealth();
   }
 
-  @Override
-  public void usageMeasured(Event.UsageMeasured measured) {
+  private void usageMeasured(Event.UsageMeasured measured) {
     boolean wasSelecting = core.writer.fullDisk().isSelecting();
     if (node.limits.set(measured.usage())) {
       node.engine.setRequestsEnabled(!node.limits.isFull(Resource.HEAP), node.now.monoMillis());
@@ -229,11 +219,6 @@ final class EventHandler implements Event.Visitor {
     if (!core.shuttingDown) {
       core.reporter.report(core.uptimeSeconds(), node.now);
     }
-  }
-
-  @Override
-  public void command(Event.CommandReceived received) {
-    node.out.reply(new Reply(received.id(), core.commands.execute(received.command())));
   }
 
   /** Marks as suspect the peers that were reachable only over a lost link. */

@@ -111,7 +111,7 @@ public final class SwarmNode {
     }
     core.checkContinuity();
     boolean tookEntries = event instanceof Event.Tick && core.messages.processNextSlice();
-    event.accept(handler);
+    handler.handle(event);
     core.peers.syncWithRoster();
     pump(now, event instanceof Event.Tick && !tookEntries);
     node.out.setUsesReserve(node.storeMode.usesReserve());

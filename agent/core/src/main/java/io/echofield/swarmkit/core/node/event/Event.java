@@ -16,65 +16,11 @@ import java.util.Optional;
 public sealed interface Event {
   Now now();
 
-  /** Calls the visitor's method for this type of event. */
-  void accept(Visitor visitor);
-
-  /** Visitor with one method per event type. */
-  interface Visitor {
-    void tick(Tick tick);
-
-    void linkUp(LinkUp linkUp);
-
-    void linkDown(LinkDown linkDown);
-
-    void linkAdded(LinkAdded linkAdded);
-
-    void linkRemoved(LinkRemoved linkRemoved);
-
-    void linkRefused(LinkRefused linkRefused);
-
-    void linkSlowed(LinkSlowed linkSlowed);
-
-    void relayedMembersChanged(RelayedMembersChanged event);
-
-    void linkPaced(LinkPaced linkPaced);
-
-    void frame(FrameReceived frame);
-
-    void peerVanished(PeerVanished vanished);
-
-    void peerReturned(PeerReturned returned);
-
-    void healthDocumentReceived(HealthDocumentReceived event);
-
-    void checkFinished(CheckFinished event);
-
-    void actionFinished(ActionFinished event);
-
-    void command(CommandReceived command);
-
-    void storeReadOnly(StoreReadOnly readOnly);
-
-    void storeWritable(StoreWritable writable);
-
-    void usageMeasured(UsageMeasured measured);
-  }
-
   /** Time passed. */
-  record Tick(Now now) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.tick(this);
-    }
-  }
+  record Tick(Now now) implements Event {}
 
   /** A link can carry frames now. */
-  record LinkUp(Now now, LinkName link, LinkLimits limits) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkUp(this);
-    }
-  }
+  record LinkUp(Now now, LinkName link, LinkLimits limits) implements Event {}
 
   /**
    * A link cannot carry frames any more.
@@ -82,44 +28,24 @@ public sealed interface Event {
    * @param broken false if the node only restarts its session on a working link: a {@link LinkUp}
    *     follows, and its peers stay reachable
    */
-  record LinkDown(Now now, LinkName link, String reason, boolean broken) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkDown(this);
-    }
-  }
+  record LinkDown(Now now, LinkName link, String reason, boolean broken) implements Event {}
 
   /**
    * A metered link must reduce its traffic.
    *
    * @param intervalFactor the multiplier for the intervals of periodic messages; 1 is normal
    */
-  record LinkSlowed(Now now, LinkName link, int intervalFactor) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkSlowed(this);
-    }
-  }
+  record LinkSlowed(Now now, LinkName link, int intervalFactor) implements Event {}
 
   /** Sets the members whose last reports this node relays regardless of their age. */
   record RelayedMembersChanged(Now now, List<Author> members) implements Event {
     public RelayedMembersChanged {
       members = List.copyOf(members);
     }
-
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.relayedMembersChanged(this);
-    }
   }
 
   /** The airtime share of an active radio link changed. Its other limits are unchanged. */
-  record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkPaced(this);
-    }
-  }
+  record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {}
 
   /**
    * A link was added at run time, possibly one that is not in the settings. It is not up yet.
@@ -127,28 +53,13 @@ public sealed interface Event {
    * @param fallback whether the link is a fallback for other links, so that entries delivered on
    *     them are not pending on it
    */
-  record LinkAdded(Now now, LinkName link, boolean fallback) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkAdded(this);
-    }
-  }
+  record LinkAdded(Now now, LinkName link, boolean fallback) implements Event {}
 
   /** A link that was down is removed; nothing is pending on it until it is up again. */
-  record LinkRemoved(Now now, LinkName link) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkRemoved(this);
-    }
-  }
+  record LinkRemoved(Now now, LinkName link) implements Event {}
 
   /** A link refused a frame because its queue is full. */
-  record LinkRefused(Now now, LinkName link) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.linkRefused(this);
-    }
-  }
+  record LinkRefused(Now now, LinkName link) implements Event {}
 
   /**
    * A frame arrived.
@@ -163,28 +74,13 @@ public sealed interface Event {
       Optional<NodeId> writer,
       boolean retained,
       Bytes bytes)
-      implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.frame(this);
-    }
-  }
+      implements Event {}
 
   /** A transport reports, without proof, that a node vanished in this session. */
-  record PeerVanished(Now now, LinkName link, NodeId node, long session) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.peerVanished(this);
-    }
-  }
+  record PeerVanished(Now now, LinkName link, NodeId node, long session) implements Event {}
 
   /** A node that was reported as {@link PeerVanished} has continued its session. */
-  record PeerReturned(Now now, LinkName link, NodeId node, long session) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.peerReturned(this);
-    }
-  }
+  record PeerReturned(Now now, LinkName link, NodeId node, long session) implements Event {}
 
   /**
    * A message arrived on the health topic of a node, which may be this one.
@@ -194,12 +90,7 @@ public sealed interface Event {
    */
   record HealthDocumentReceived(
       Now now, LinkName link, NodeId node, Optional<HealthDocument> document, boolean retained)
-      implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.healthDocumentReceived(this);
-    }
-  }
+      implements Event {}
 
   /**
    * The checks of a health cycle finished, or a single check finished after its cycle.
@@ -223,11 +114,6 @@ public sealed interface Event {
     public CheckFinished {
       checkErrors = List.copyOf(checkErrors);
     }
-
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.checkFinished(this);
-    }
   }
 
   /**
@@ -239,46 +125,20 @@ public sealed interface Event {
    */
   record ActionFinished(
       Now now, TaskKey task, int gen, int term, boolean done, String text, boolean targetMissing)
-      implements Event {
-
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.actionFinished(this);
-    }
-  }
+      implements Event {}
 
   /**
    * The store is read-only until {@link StoreWritable}. Also the first event of a core that is
    * rebuilt meanwhile, and repeated if the reason changes.
    */
-  record StoreReadOnly(Now now, ReadOnly why) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.storeReadOnly(this);
-    }
-  }
+  record StoreReadOnly(Now now, ReadOnly why) implements Event {}
 
   /** The store is writable again. */
-  record StoreWritable(Now now) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.storeWritable(this);
-    }
-  }
+  record StoreWritable(Now now) implements Event {}
 
   /** The usage of heap or disk has changed. */
-  record UsageMeasured(Now now, Usage usage) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.usageMeasured(this);
-    }
-  }
+  record UsageMeasured(Now now, Usage usage) implements Event {}
 
   /** A command was given at this node; the reply has the same {@code id}. */
-  record CommandReceived(Now now, long id, Command command) implements Event {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.command(this);
-    }
-  }
+  record CommandReceived(Now now, long id, Command command) implements Event {}
 }
