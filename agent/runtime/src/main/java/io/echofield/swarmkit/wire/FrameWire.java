@@ -130,7 +130,7 @@ public final class FrameWire implements FrameCodec {
    */
   @Override
   public Bytes encode(Message message, Optional<Signer> signer) {
-    Bytes unsigned = encodeUnsigned(message.accept(new MessageToProto(compressing)));
+    Bytes unsigned = encodeUnsigned(MessageToProto.of(message, compressing));
     Bytes covered = signer.map(key -> appendSignature(unsigned, key)).orElse(unsigned);
     Bytes frame = protect(covered, false, isRoster(message));
     if (frame.size() > FRAME_BYTES_MAX) {

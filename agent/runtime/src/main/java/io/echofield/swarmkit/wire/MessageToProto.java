@@ -18,20 +18,38 @@ import io.echofield.swarmkit.wire.v1.Want;
  * Converts a message to the kind and bytes of its frame body. A number that does not fit causes an
  * {@link IllegalArgumentException}. Has no side effects.
  */
-final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
-  private final boolean compressing;
+final class MessageToProto {
+  private MessageToProto() {}
 
   /**
-   * Creates an instance.
+   * Converts a message.
    *
    * @param compressing whether entries are compressed where that is shorter
    */
-  MessageToProto(boolean compressing) {
-    this.compressing = compressing;
+  static FrameBodies.Body of(Message message, boolean compressing) {
+    return switch (message) {
+      case Message.Beacon beacon -> beacon(beacon);
+      case Message.Heads heads ->
+          new FrameBodies.Body(FrameBodies.HEADS, proto(heads).toByteArray());
+      case Message.HeadSigMessage(var signature) ->
+          new FrameBodies.Body(FrameBodies.HEAD_SIG, PartsWire.toProto(signature).toByteArray());
+      case Message.Delta(var entries) ->
+          new FrameBodies.Body(
+              FrameBodies.DELTA,
+              compressing ? EntryLists.compressedDelta(entries) : EntryLists.delta(entries));
+      case Message.Entries(var entries) ->
+          new FrameBodies.Body(
+              FrameBodies.ENTRIES,
+              compressing ? EntryLists.compressedEntries(entries) : EntryLists.entries(entries));
+      case Message.Ranges ranges ->
+          new FrameBodies.Body(FrameBodies.RANGES, RangesWire.toProto(ranges).toByteArray());
+      case Message.Want want -> want(want);
+      case Message.Frag frag -> frag(frag);
+      case Message.Head head -> head(head);
+    };
   }
 
-  @Override
-  public FrameBodies.Body beacon(Message.Beacon beacon) {
+  private static FrameBodies.Body beacon(Message.Beacon beacon) {
     FrameBounds.require(beacon.leases().size(), FrameBounds.LEASES_MAX, "leases");
     FrameBounds.require(beacon.relayedReports().size(), FrameBounds.RELAYED_NODES_MAX, "far nodes");
     Digests.Digest live = beacon.digests().live();
@@ -99,42 +117,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     return proto;
   }
 
-  @Override
-  public FrameBodies.Body heads(Message.Heads heads) {
-    return new FrameBodies.Body(FrameBodies.HEADS, proto(heads).toByteArray());
-  }
-
-  @Override
-  public FrameBodies.Body headSig(Message.HeadSigMessage message) {
-    return new FrameBodies.Body(
-        FrameBodies.HEAD_SIG, PartsWire.toProto(message.headSig()).toByteArray());
-  }
-
-  @Override
-  public FrameBodies.Body delta(Message.Delta delta) {
-    return new FrameBodies.Body(
-        FrameBodies.DELTA,
-        compressing
-            ? EntryLists.compressedDelta(delta.entries())
-            : EntryLists.delta(delta.entries()));
-  }
-
-  @Override
-  public FrameBodies.Body entries(Message.Entries entries) {
-    return new FrameBodies.Body(
-        FrameBodies.ENTRIES,
-        compressing
-            ? EntryLists.compressedEntries(entries.entries())
-            : EntryLists.entries(entries.entries()));
-  }
-
-  @Override
-  public FrameBodies.Body ranges(Message.Ranges ranges) {
-    return new FrameBodies.Body(FrameBodies.RANGES, RangesWire.toProto(ranges).toByteArray());
-  }
-
-  @Override
-  public FrameBodies.Body want(Message.Want want) {
+  private static FrameBodies.Body want(Message.Want want) {
     FrameBounds.require(want.logs().size(), FrameBounds.WANT_LOGS_MAX, "log ranges");
     FrameBounds.require(want.items().size(), FrameBounds.WANT_ITEMS_MAX, "wanted entries");
     FrameBounds.require(
@@ -156,8 +139,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     return new FrameBodies.Body(FrameBodies.WANT, proto.build().toByteArray());
   }
 
-  @Override
-  public FrameBodies.Body frag(Message.Frag frag) {
+  private static FrameBodies.Body frag(Message.Frag frag) {
     Frag proto =
         Frag.newBuilder()
             .setId(number(frag.id()))
@@ -168,8 +150,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     return new FrameBodies.Body(FrameBodies.FRAG, proto.toByteArray());
   }
 
-  @Override
-  public FrameBodies.Body head(Message.Head head) {
+  private static FrameBodies.Body head(Message.Head head) {
     FrameBounds.require(
         head.signatures().size(), FrameBounds.HEAD_SIGNATURES_MAX, "head signatures");
     Head.Builder proto = Head.newBuilder().setHeads(proto(head.heads()));

@@ -96,18 +96,18 @@ final class MessageHandler {
           .forEach(peers::onFeedEnded);
       peers.onFeedMessage();
     }
-    frame.message().accept(new FrameVisitor(event, frame));
+    new ReceivedFrame(event, frame).handle();
   }
 
   /** Handles the message of one received frame. */
-  private final class FrameVisitor implements Message.Visitor<Void> {
+  private final class ReceivedFrame {
     private final Event.FrameReceived event;
     private final Frame frame;
     private final LinkReceiver link;
     private final boolean live;
     private final boolean isFromSelf;
 
-    FrameVisitor(Event.FrameReceived event, Frame frame) {
+    ReceivedFrame(Event.FrameReceived event, Frame frame) {
       this.event = event;
       this.frame = frame;
       this.link = node.engine.receiver(event.link());
@@ -115,8 +115,21 @@ final class MessageHandler {
       this.isFromSelf = frame.sender().filter(node.self::equals).isPresent();
     }
 
-    @Override
-    public Void beacon(Message.Beacon beacon) {
+    void handle() {
+      switch (frame.message()) {
+        case Message.Beacon beacon -> beacon(beacon);
+        case Message.Heads heads -> heads(heads);
+        case Message.Head head -> head(head);
+        case Message.HeadSigMessage(var signature) -> mergeSignature(signature);
+        case Message.Delta(var entries) -> process(entries);
+        case Message.Entries(var entries) -> process(entries);
+        case Message.Want want -> want(want);
+        case Message.Ranges ranges -> ranges(ranges);
+        case Message.Frag frag -> frag(frag);
+      }
+    }
+
+    private void beacon(Message.Beacon beacon) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("beacon without sender");
       } else if (isFromSelf) {
@@ -174,7 +187,6 @@ final class MessageHandler {
           writer.runner().recheckSettlingClaims();
         }
       }
-      return null;
     }
 
     /**
@@ -264,25 +276,20 @@ final class MessageHandler {
               .isPresent();
     }
 
-    @Override
-    public Void heads(Message.Heads heads) {
+    private void heads(Message.Heads heads) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("heads without sender");
       } else if (isFromSelf && event.channel() == Channel.HEAD) {
         onOwnMessage(heads.stamp(), Channel.HEAD, false);
-      } else if (isFromSelf) {
-        return null;
-      } else {
+      } else if (!isFromSelf) {
         link.onHeads(frame.sender().get(), heads, live, node.now.monoMillis());
         if (live && event.channel() == Channel.SYNC) {
           link.onLiveHeads(node.now.monoMillis());
         }
       }
-      return null;
     }
 
-    @Override
-    public Void head(Message.Head head) {
+    private void head(Message.Head head) {
       head.signatures().forEach(this::mergeSignature);
       heads(head.heads());
       event.writer().ifPresent(name -> onWriterHead(name, head.heads()));
@@ -290,7 +297,6 @@ final class MessageHandler {
         link.onHead(frame.sender().get(), head.heads(), live);
         writer.runner().recheckSettlingClaims();
       }
-      return null;
     }
 
     private void onWriterHead(NodeId name, Message.Heads heads) {
@@ -299,12 +305,6 @@ final class MessageHandler {
       } else if (!isFromSelf && frame.sender().isPresent()) {
         link.onWriterHead(name, frame.sender().get(), heads, live, node.now.monoMillis());
       }
-    }
-
-    @Override
-    public Void headSig(Message.HeadSigMessage headSig) {
-      mergeSignature(headSig.headSig());
-      return null;
     }
 
     private void mergeSignature(HeadSig sig) {
@@ -316,17 +316,7 @@ final class MessageHandler {
       link.onSignature(sig.log(), sig.seq());
     }
 
-    @Override
-    public Void delta(Message.Delta delta) {
-      return process(delta.entries());
-    }
-
-    @Override
-    public Void entries(Message.Entries entries) {
-      return process(entries.entries());
-    }
-
-    private Void process(List<Entry> entries) {
+    private void process(List<Entry> entries) {
       if (node.storeMode.readOnly().isEmpty() && node.limits.full().isEmpty()) {
         node.ledger.preverify(entries);
       }
@@ -335,7 +325,6 @@ final class MessageHandler {
         remainingSlices.addLast(() -> processSlice(slice));
       }
       processSlice(entries.subList(0, Math.min(entries.size(), SLICE_ENTRIES)));
-      return null;
     }
 
     private void processSlice(List<Entry> entries) {
@@ -363,31 +352,25 @@ final class MessageHandler {
           : writer.merge(entry, Optional.of(event.link()));
     }
 
-    @Override
-    public Void want(Message.Want want) {
+    private void want(Message.Want want) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("want without sender");
       } else if (!isFromSelf && isNewRequest(want.stamp())) {
         link.onWant(frame.sender().get(), want, live, node.now.monoMillis());
       }
-      return null;
     }
 
-    @Override
-    public Void ranges(Message.Ranges ranges) {
+    private void ranges(Message.Ranges ranges) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("ranges without sender");
       } else if (!isFromSelf && isNewRequest(ranges.stamp())) {
         link.onRanges(frame.sender().get(), ranges, live, node.now.monoMillis());
       }
-      return null;
     }
 
-    @Override
-    public Void frag(Message.Frag frag) {
+    private void frag(Message.Frag frag) {
       link.onFragment(frag, node.now.monoMillis())
           .ifPresent(entryBytes -> onReassembled(frag, entryBytes));
-      return null;
     }
 
     /** Whether a request arrived for the first time. */

@@ -16,30 +16,6 @@ import java.util.Optional;
  * its own.
  */
 public sealed interface Message {
-  /** Calls the visitor's method for this kind of message. */
-  <R> R accept(Visitor<R> visitor);
-
-  /** Visitor with one method per message type. */
-  interface Visitor<R> {
-    R beacon(Beacon beacon);
-
-    R heads(Heads heads);
-
-    R headSig(HeadSigMessage headSig);
-
-    R delta(Delta delta);
-
-    R entries(Entries entries);
-
-    R ranges(Ranges ranges);
-
-    R want(Want want);
-
-    R frag(Frag frag);
-
-    R head(Head head);
-  }
-
   /**
    * A sender's persistent session number and a counter within that session. Stamps are ordered: an
    * older beacon or HEADS message shows nothing of what its sender holds now. Requests are answered
@@ -260,11 +236,6 @@ public sealed interface Message {
             distance);
       }
     }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.beacon(this);
-    }
   }
 
   /**
@@ -300,30 +271,15 @@ public sealed interface Message {
 
     /** A summary of the sender's entries in one log. */
     public record Item(LogId log, long maxSeq, long count, IdSum sum, long signedSeq) {}
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.heads(this);
-    }
   }
 
   /** A signature over the first entries of a log. */
-  record HeadSigMessage(HeadSig headSig) implements Message {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.headSig(this);
-    }
-  }
+  record HeadSigMessage(HeadSig headSig) implements Message {}
 
   /** Consecutive entries of one log, at least one. */
   record Delta(List<Entry> entries) implements Message {
     public Delta {
       entries = List.copyOf(entries);
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.delta(this);
     }
   }
 
@@ -331,11 +287,6 @@ public sealed interface Message {
   record Entries(List<Entry> entries) implements Message {
     public Entries {
       entries = List.copyOf(entries);
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.entries(this);
     }
   }
 
@@ -432,11 +383,6 @@ public sealed interface Message {
         }
       }
     }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.ranges(this);
-    }
   }
 
   /** Requests entries and head signatures. */
@@ -455,32 +401,17 @@ public sealed interface Message {
 
     /** Requests an entry by ID prefix, starting at a byte offset. */
     public record Item(Bytes id, int offset) {}
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.want(this);
-    }
   }
 
   /**
    * A fragment of an entry that is larger than a frame; {@code id}: the first 8 bytes of its ID.
    */
-  record Frag(Bytes id, int total, int offset, Bytes bytes) implements Message {
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.frag(this);
-    }
-  }
+  record Frag(Bytes id, int total, int offset, Bytes bytes) implements Message {}
 
   /** Heads and head signatures in one frame, for a retained topic. */
   record Head(Heads heads, List<HeadSig> signatures) implements Message {
     public Head {
       signatures = List.copyOf(signatures);
-    }
-
-    @Override
-    public <R> R accept(Visitor<R> visitor) {
-      return visitor.head(this);
     }
   }
 }

@@ -69,7 +69,7 @@ final class FrameLog implements SwarmWatcher {
                 reason -> {
                   throw new IllegalStateException("a node sent an invalid frame: " + reason);
                 });
-    Kind kind = channel == Channel.TAIL ? Kind.TAIL : message.accept(new KindVisitor(cell));
+    Kind kind = channel == Channel.TAIL ? Kind.TAIL : kindOf(message, cell);
     sentFrames.add(new SentFrame(swarm.nowMillis(), node, kind, message, frame.size()));
   }
 
@@ -103,57 +103,17 @@ final class FrameLog implements SwarmWatcher {
     return frames.stream().mapToLong(SentFrame::bytes).sum();
   }
 
-  private static final class KindVisitor implements Message.Visitor<Kind> {
-    private final VirtualCell cell;
-
-    KindVisitor(VirtualCell cell) {
-      this.cell = cell;
-    }
-
-    @Override
-    public Kind beacon(Message.Beacon beacon) {
-      Kind radio = beacon.health().isPresent() ? Kind.STATUS : Kind.DIGEST;
-      return cell.limits().radio() ? radio : Kind.BEACON;
-    }
-
-    @Override
-    public Kind heads(Message.Heads heads) {
-      return Kind.HEADS;
-    }
-
-    @Override
-    public Kind headSig(Message.HeadSigMessage headSig) {
-      return Kind.HEADSIG;
-    }
-
-    @Override
-    public Kind delta(Message.Delta delta) {
-      return Kind.ENTRIES;
-    }
-
-    @Override
-    public Kind entries(Message.Entries entries) {
-      return Kind.ENTRIES;
-    }
-
-    @Override
-    public Kind ranges(Message.Ranges ranges) {
-      return Kind.RANGES;
-    }
-
-    @Override
-    public Kind want(Message.Want want) {
-      return Kind.WANT;
-    }
-
-    @Override
-    public Kind frag(Message.Frag frag) {
-      return Kind.FRAG;
-    }
-
-    @Override
-    public Kind head(Message.Head head) {
-      return Kind.HEAD;
-    }
+  private static Kind kindOf(Message message, VirtualCell cell) {
+    return switch (message) {
+      case Message.Beacon _ when !cell.limits().radio() -> Kind.BEACON;
+      case Message.Beacon beacon -> beacon.health().isPresent() ? Kind.STATUS : Kind.DIGEST;
+      case Message.Heads _ -> Kind.HEADS;
+      case Message.HeadSigMessage _ -> Kind.HEADSIG;
+      case Message.Delta _, Message.Entries _ -> Kind.ENTRIES;
+      case Message.Ranges _ -> Kind.RANGES;
+      case Message.Want _ -> Kind.WANT;
+      case Message.Frag _ -> Kind.FRAG;
+      case Message.Head _ -> Kind.HEAD;
+    };
   }
 }
