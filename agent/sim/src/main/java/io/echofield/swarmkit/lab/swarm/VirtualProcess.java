@@ -262,19 +262,19 @@ final class VirtualProcess {
   }
 
   private void send(Send send) {
-    if (send instanceof Send.OfFrame frame) {
-      VirtualCell cell = cell(frame.link());
-      swarm.send(node, cell, frame.channel(), frame.slot(), frame.frame());
-    } else if (send instanceof Send.OfRelayedNode far) {
-      cell(far.link()).publishRelayedHealth(node, far.node());
-    } else if (send instanceof Send.OfClearedHealth cleared) {
-      cell(cleared.link()).health.publish(node, Payload.clearing(cleared.node()));
-    } else if (send instanceof Send.OfListening subscription) {
-      node.links().listen(cell(subscription.link()), subscription.listening());
-    } else if (send instanceof Send.OfTailFilters tails) {
-      node.links().readTails(cell(tails.link()), tails.filters());
-    } else if (!node.linksWithoutDocuments.contains(send.link())) {
-      publish(cell(send.link()), ((Send.OfHealth) send).report());
+    switch (send) {
+      case Send.OfFrame(var link, var channel, var slot, var frame) ->
+          swarm.send(node, cell(link), channel, slot, frame);
+      case Send.OfRelayedNode(var link, var far) -> cell(link).publishRelayedHealth(node, far);
+      case Send.OfClearedHealth(var link, var name) ->
+          cell(link).health.publish(node, Payload.clearing(name));
+      case Send.OfListening(var link, var listening) -> node.links().listen(cell(link), listening);
+      case Send.OfTailFilters(var link, var filters) -> node.links().readTails(cell(link), filters);
+      case Send.OfHealth(var link, _, var report) -> {
+        if (!node.linksWithoutDocuments.contains(link)) {
+          publish(cell(link), report);
+        }
+      }
     }
   }
 
