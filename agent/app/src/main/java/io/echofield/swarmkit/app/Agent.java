@@ -205,8 +205,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     folders.requireDisk();
     try {
       FileDates.repair(folder);
-      // The first release stored keys on any file system. Refusing to start would not protect
-      // existing keys, so the status command warns instead.
+      // Refusing to start would not protect keys that are already on a disk without permissions,
+      // so the status command warns instead.
       folders.create(settings.unprotectedData() || Files.exists(folders.keys()));
       String holder = settings.nodeId().text();
       folderLock =

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.app.settings.ConfigFile;
 import io.echofield.swarmkit.app.settings.FlagReader;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import java.nio.file.Path;
@@ -26,10 +25,7 @@ public final class SettingsLoader {
     this.surroundings = surroundings;
   }
 
-  /**
-   * Reads the settings; invalid user input never causes an exception. An error that an earlier
-   * release accepted is only a notice.
-   */
+  /** Reads the settings; invalid user input never causes an exception. */
   public SettingsResult load(AgentFlags flags) {
     Faults faults = new Faults();
     List<String> notices = new ArrayList<>();
@@ -39,16 +35,10 @@ public final class SettingsLoader {
         file.flatMap(found -> found.read(surroundings, faults, notices)).orElseGet(Layer::new);
     SettingsResolver resolver =
         new SettingsResolver(optionLayer, fileLayer, surroundings, faults, notices);
-    Settings settings = resolver.settings(file.map(ConfigFile::path));
-    if (!faults.areTolerated()) {
-      return new SettingsResult.Faulty(faults.inOrder());
-    }
-    faults.inOrder().forEach(fault -> notices.add(fault.line()));
     Optional<Path> path = file.map(ConfigFile::path);
-    return new SettingsResult.Loaded(
-        ToleratedErrors.addTo(settings, faults.inOrder(), path),
-        notices,
-        resolver.effectiveSettings(),
-        path);
+    Settings settings = resolver.settings(path);
+    return faults.isEmpty()
+        ? new SettingsResult.Loaded(settings, notices, resolver.effectiveSettings(), path)
+        : new SettingsResult.Faulty(faults.inOrder());
   }
 }

@@ -95,10 +95,14 @@ class SettingsFaultsTest {
             "sync: {interval: 20s, lease: 1m}",
             "1:30: sync.lease: must be 4 times sync.interval (20s) or more, not `1m`; write 80s"),
         bad(
-            "one thing in two forms",
-            "health_interval_seconds: 30\nhealth:\n  interval: 30s",
-            "1:26: health_interval_seconds: `health.interval` in line 3 is the same setting;"
-                + " remove one"),
+            "flat keys for intervals",
+            "health_interval_seconds: 30\nsync_interval_seconds: 2.5\nmax_sync_age_seconds:",
+            "1:1: unknown key `health_interval_seconds`; use `health.interval`,"
+                + " like `health: {interval: 30}`",
+            "2:1: unknown key `sync_interval_seconds`; use `sync.interval`,"
+                + " like `sync: {interval: 2.5}`",
+            "3:1: unknown key `max_sync_age_seconds`; use `sync.max_age`,"
+                + " like `sync: {max_age: 30s}`"),
         bad(
             "broker",
             "broker: {enabled: oui, bind: mast, port: 70000, anonymous: all, prot: 1}",

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.settings.ConfigFile;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,9 +55,8 @@ public final class SettingsFixture {
     }
   }
 
-  /** Reads as {@code config check} does. */
   SettingsResult load(AgentFlags flags) {
-    return ToleratedErrors.strict(new SettingsLoader(surroundings()).load(flags));
+    return new SettingsLoader(surroundings()).load(flags);
   }
 
   /** What was loaded; fails with the faults if there are any. */

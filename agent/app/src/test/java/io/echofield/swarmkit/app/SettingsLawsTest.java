@@ -115,7 +115,7 @@ class SettingsLawsTest {
             "remediation",
             "http",
             "log_level",
-            "health_interval_seconds",
+            "task_store_path",
             "sync_path")) {
       String wrong = key.substring(0, key.length() - 2) + key.substring(key.length() - 1);
       String line = machine.file(wrong + ": x").faults(AgentFlags.none()).get(0);

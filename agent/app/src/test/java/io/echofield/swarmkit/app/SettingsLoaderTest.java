@@ -251,7 +251,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void theFlatKeysOfEarlyVersionsWork() {
+  void theFlatKeysWork() {
     SettingsResult.Loaded loaded =
         machine
             .file(
@@ -260,9 +260,8 @@ class SettingsLoaderTest {
                 sync_path: ./swarm_sync
                 task_store_path: ./data/tasks.json
                 state_store_path: ./data/state.json
-                health_interval_seconds: 5
-                sync_interval_seconds: 2.5
-                max_sync_age_seconds: 60
+                health: {interval: 5}
+                sync: {interval: 2.5, max_age: 60}
                 peers: node-b, node-c
                 """)
             .loaded(NONE);

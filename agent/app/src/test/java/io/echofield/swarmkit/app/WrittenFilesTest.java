@@ -164,11 +164,11 @@ class WrittenFilesTest {
     String blanks = " ".repeat(LONG);
     String keys =
         IntStream.range(0, LONG / 6).mapToObj(i -> "k" + i).collect(Collectors.joining(","));
-    String tolerated = keys.substring(0, keys.indexOf(",k4000,"));
+    String mostKeys = keys.substring(0, keys.indexOf(",k250,"));
     List<String> texts =
         List.of(
-            "health: {checks: {reach: {wan: a, " + tolerated + "}}}",
-            "health: {checks: {disk: {" + tolerated.replace(",", ": 1, ") + "}}}",
+            "health: {checks: {reach: {wan: a, " + mostKeys + "}}}",
+            "health: {checks: {disk: {" + mostKeys.replace(",", ": 1, ") + "}}}",
             "# a" + blanks + "b",
             "a: b" + blanks + "c: d",
             "node_id: a" + "\n".repeat(LONG) + "cell: [",

@@ -113,18 +113,19 @@ public record Address(
 
   /** Parses an address. An error message is worded to follow the setting's name. */
   public static Decoded<Address> parse(String text) {
-    return parse(text, true);
+    if (ADDRESS_LIST.matcher(text).matches()) {
+      return reject("must be one address; write several as a list, or one per line in a file");
+    } else if (VARIABLE.matcher(text).find()) {
+      return reject("has a variable, which is not expanded; write its value, and a $ as %24");
+    }
+    return parseLiteral(text);
   }
 
   /**
-   * Parses an address, and also accepts forms that only release 0.1.0 allowed, so that existing
-   * alerts keep working.
+   * As {@link #parse}, but takes what looks like a variable or a list as part of the address. For
+   * sending: an address file and the {@code webhook} of an action may contain these characters.
    */
-  public static Decoded<Address> parseTolerant(String text) {
-    return parse(text, false) instanceof Decoded.Accepted<Address> earlier ? earlier : parse(text);
-  }
-
-  private static Decoded<Address> parse(String text, boolean strict) {
+  public static Decoded<Address> parseLiteral(String text) {
     Matcher scheme = SCHEME.matcher(text);
     String word = scheme.matches() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
     Service service = SERVICE_BY_SCHEME.get(word);
@@ -133,22 +134,15 @@ public record Address(
     }
     if (text.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
       return reject("must not contain spaces; write a space in a password as %20");
-    } else if (strict && ADDRESS_LIST.matcher(text).matches()) {
-      return reject("must be one address; write several as a list, or one per line in a file");
-    } else if (strict && VARIABLE.matcher(text).find()) {
-      return reject("has a variable, which is not expanded; write its value, and a $ as %24");
     }
     try {
-      return service == Service.TELEGRAM
-          ? TelegramAddress.parse(text, strict)
-          : parse(service, word, text, strict);
+      return service == Service.TELEGRAM ? TelegramAddress.parse(text) : parse(service, word, text);
     } catch (IllegalArgumentException e) {
       return reject("must not have a lone %; write it as %25");
     }
   }
 
-  private static Decoded<Address> parse(
-      Service service, String scheme, String text, boolean strict) {
+  private static Decoded<Address> parse(Service service, String scheme, String text) {
     Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
       return reject(
@@ -187,13 +181,11 @@ public record Address(
     if (service == Service.WEBHOOK) {
       return new Decoded.Accepted<>(address);
     }
-    return UrlOptions.parse(form.group(6), ALIASES, strict)
+    return UrlOptions.parse(form.group(6), ALIASES)
         .fold(
             options -> {
               Address read = address.withPathAndOptions(address.path, options);
-              return service == Service.NTFY
-                  ? NtfyAddress.of(read, strict)
-                  : read.validateMail(scheme, strict);
+              return service == Service.NTFY ? NtfyAddress.of(read) : read.validateMail(scheme);
             },
             Address::reject);
   }
@@ -216,7 +208,7 @@ public record Address(
     };
   }
 
-  private Decoded<Address> validateMail(String scheme, boolean strict) {
+  private Decoded<Address> validateMail(String scheme) {
     List<String> known = List.of("from", "to", "tls");
     SortedMap<String, String> all = new TreeMap<>(options);
     if (scheme.equals("smtps") && !tls) {
@@ -227,7 +219,7 @@ public record Address(
     }
     if (!known.containsAll(options.keySet())) {
       return reject(UrlOptions.unknownOptionMessage(known));
-    } else if (strict && user.isEmpty() != password.isEmpty()) {
+    } else if (user.isEmpty() != password.isEmpty()) {
       return reject("must have both user and password, or neither; write USER:PASSWORD@HOST");
     } else if (!path.isEmpty()) {
       return reject("must not have a path; write smtp://" + displayHost() + "/?from=..&to=..");

@@ -56,7 +56,7 @@ public record Destination(
           case URL ->
               address.startsWith(FILE)
                   ? "the address in " + address.substring(FILE.length())
-                  : Address.parseTolerant(address)
+                  : Address.parseLiteral(address)
                       .fold(Address::name, reason -> "an invalid address");
         };
     return name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX - 3) + "..." : name;

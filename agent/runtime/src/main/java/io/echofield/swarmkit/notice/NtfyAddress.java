@@ -29,7 +29,7 @@ final class NtfyAddress {
    * Returns the address with its topic as the path, and any access token as the option {@code
    * token}.
    */
-  static Decoded<Address> of(Address parsed, boolean strict) {
+  static Decoded<Address> of(Address parsed) {
     String topic = parsed.path().replaceFirst("/$", "");
     SortedMap<String, String> options = new TreeMap<>(parsed.options());
     // Ignore options that only restate the defaults.
@@ -43,8 +43,7 @@ final class NtfyAddress {
               + "; write ntfy://"
               + parsed.displayHost()
               + "/TOPIC");
-    } else if (parsed.tls()
-        && ((strict && parsed.port() == HTTP_PORT) || options.remove("scheme", "http"))) {
+    } else if (parsed.tls() && (parsed.port() == HTTP_PORT || options.remove("scheme", "http"))) {
       return new Decoded.Rejected<>(
           "asks for TLS and for plain HTTP; for a server without TLS write ntfy+http://");
     } else if (!List.of("token").containsAll(options.keySet())) {
@@ -53,7 +52,7 @@ final class NtfyAddress {
     if (token || (!basic && hasTokenAsLogin(parsed))) {
       options.putIfAbsent("token", parsed.password().isEmpty() ? parsed.user() : parsed.password());
     }
-    return !strict || options.getOrDefault("token", "none").matches("[!-~]+")
+    return options.getOrDefault("token", "none").matches("[!-~]+")
         ? new Decoded.Accepted<>(parsed.withPathAndOptions(topic, options))
         : new Decoded.Rejected<>("has no valid token; write the one that begins with tk_");
   }

@@ -37,20 +37,20 @@ final class TelegramAddress {
 
   private TelegramAddress() {}
 
-  static Decoded<Address> parse(String text, boolean strict) {
+  static Decoded<Address> parse(String text) {
     Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
       return new Decoded.Rejected<>(MISSING_CHAT_MESSAGE);
     }
     String path = form.group(2) == null ? "" : UrlOptions.decode(form.group(2));
-    return UrlOptions.parse(form.group(3), ALIASES, strict)
+    return UrlOptions.parse(form.group(3), ALIASES)
         .fold(
-            options -> parse(UrlOptions.decode(form.group(1)), path, options, strict),
+            options -> parse(UrlOptions.decode(form.group(1)), path, options),
             Decoded.Rejected::new);
   }
 
   private static Decoded<Address> parse(
-      String token, String path, SortedMap<String, String> options, boolean strict) {
+      String token, String path, SortedMap<String, String> options) {
     String listed = options.getOrDefault("to", "");
     String chats = path.isEmpty() || listed.isEmpty() ? path + listed : path + "," + listed;
     String[] chat = chats.split(":", 2);
@@ -67,12 +67,12 @@ final class TelegramAddress {
       return new Decoded.Rejected<>("must have a number as its topic; write it like -100123:45");
     }
     String server = options.getOrDefault("server", "https://" + HOST);
-    if (!server.matches(strict ? "https?://[^?#@]+" : "https?://[^?#]+")) {
+    if (!server.matches("https?://[^?#@]+")) {
       return new Decoded.Rejected<>(
           "server: must be a URL without a login or options; write server=https://HOST");
     }
     options.keySet().retainAll(List.of("topic"));
-    return (strict ? Address.parse(server) : Address.parseTolerant(server))
+    return Address.parse(server)
         .fold(
             at ->
                 new Decoded.Accepted<>(

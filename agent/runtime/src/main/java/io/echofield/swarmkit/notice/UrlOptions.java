@@ -22,11 +22,9 @@ public final class UrlOptions {
    *
    * @param query null if the address has none
    * @param aliases maps the option names of other tools to ours
-   * @param strict whether to reject a duplicate option; otherwise the last value applies
    * @throws IllegalArgumentException if there is a lone %
    */
-  static Decoded<SortedMap<String, String>> parse(
-      String query, Map<String, String> aliases, boolean strict) {
+  static Decoded<SortedMap<String, String>> parse(String query, Map<String, String> aliases) {
     SortedMap<String, String> options = new TreeMap<>();
     for (String option : query == null ? new String[0] : query.split("&", -1)) {
       if (option.isEmpty()) {
@@ -40,7 +38,7 @@ public final class UrlOptions {
       if (before != null && !before.equals(value)) {
         if (name.equals("to")) {
           options.put(name, before + "," + value);
-        } else if (strict) {
+        } else {
           return new Decoded.Rejected<>("has a duplicate option after the ?; remove one");
         }
       }

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.node.SettingsSource;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.core.text.ShellWord;
@@ -109,10 +108,7 @@ final class AgentReload {
       throw configError(faulty.faults());
     }
     SettingsResult.Loaded loaded = (SettingsResult.Loaded) result;
-    List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(loaded.settings(), loaded.chosen()));
-    // Only new errors are rejected, so that errors tolerated at startup cannot block changes such
-    // as withdrawing consent.
-    faults.addAll(ToleratedErrors.newErrors(agent.configured(), loaded.settings()));
+    List<Fault> faults = ClientKeyFaults.of(loaded.settings(), loaded.chosen());
     if (!faults.isEmpty()) {
       throw configError(faults);
     }

@@ -38,7 +38,6 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
 import io.echofield.swarmkit.app.plugins.Plugins;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
@@ -96,7 +95,7 @@ public final class AgentNode implements AutoCloseable {
   private final AgentApi api;
   private final Authority authority;
   private final FeatureSet features;
-  private final List<Reason> toleratedErrors;
+  private final Optional<Reason> unprotectedData;
 
   // Set during startup.
   private final List<LocalClient> brokerClients = new ArrayList<>();
@@ -128,7 +127,7 @@ public final class AgentNode implements AutoCloseable {
     this.live = live;
     this.brokerSlot = brokerSlot;
     this.jobs = jobs;
-    this.toleratedErrors = ToleratedErrors.problems(configured);
+    this.unprotectedData = DataFolderCheck.unprotectedProblem(configured);
     this.sharedTexts = SharedFile.read(folder.root()).texts();
     this.settings =
         SharedLayers.apply(StoredSettings.read(folder).applyTo(configured), sharedTexts);
@@ -516,7 +515,7 @@ public final class AgentNode implements AutoCloseable {
     if (closedSwarm().isPresent() && authority.wasRemoved()) {
       problems.add(ProblemCode.REMOVED.reason());
     }
-    problems.addAll(toleratedErrors);
+    unprotectedData.ifPresent(problems::add);
     problems.addAll(DryRunSettings.problems(settings));
     problems.addAll(OrderRegistry.problems(catalog.orders()));
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);

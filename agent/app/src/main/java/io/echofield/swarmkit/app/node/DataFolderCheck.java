@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.node;
 
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -10,10 +11,13 @@ import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.SpareFiles;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +71,18 @@ final class DataFolderCheck implements HealthCheck {
         Stream.concat(names.map(folder.keys()::resolve), Stream.of(folder.storedSettings()))
             .toList();
     recordExistingKeys();
+  }
+
+  /** Returns a problem if the folder has no Unix permissions and the settings do not allow that. */
+  static Optional<Reason> unprotectedProblem(Settings settings) {
+    Path folder = settings.dataDir();
+    try {
+      return !settings.unprotectedData() && UnixPermissions.areMissing(folder)
+          ? Optional.of(ProblemCode.DATA_UNPROTECTED.reason().with("folder", folder.toString()))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The store reports an unreadable folder itself.
+    }
   }
 
   private void recordExistingKeys() {

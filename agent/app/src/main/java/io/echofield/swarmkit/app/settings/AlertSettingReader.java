@@ -50,7 +50,7 @@ final class AlertSettingReader {
     this.paths = paths;
   }
 
-  /** Reads {@code notices.to}, one destination or a list of them, and {@code notices.alive}. */
+  /** Reads {@code notices.to}, which is one destination or a list of them. */
   static void read(Section notices, Function<String, Decoded<Path>> paths, Layer layer) {
     AlertSettingReader reader = new AlertSettingReader(notices, paths);
     notices
@@ -58,18 +58,6 @@ final class AlertSettingReader {
         .map(Yaml.Entry::value)
         .ifPresent(
             value -> layer.put(SettingKey.NOTICES_TO, reader.readDestinations(value), value.at()));
-    layer.put(
-        SettingKey.NOTICES_ALIVE,
-        notices.value("alive", notices.tolerant("alive", reader::parseHeartbeatUrl)));
-  }
-
-  private Decoded<String> parseHeartbeatUrl(String text, boolean strict) {
-    boolean isUsable =
-        UrlReader.isHttpUrl(text)
-            && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>;
-    return isUsable && !strict
-        ? new Decoded.Accepted<>(text)
-        : SettingKey.NOTICES_ALIVE.read(text, paths);
   }
 
   private List<Destination> readDestinations(Yaml value) {
@@ -78,9 +66,8 @@ final class AlertSettingReader {
       if (item instanceof Yaml.Mapping) {
         notices.section(notices.name("to"), item).flatMap(this::readMapping).ifPresent(all::addAll);
       } else {
-        String name = notices.name("to");
         notices
-            .value(name, item, notices.tolerant(name, item.at(), this::address))
+            .value(notices.name("to"), item, this::address)
             .ifPresent(some -> all.addAll(some.value()));
       }
       if (all.size() > Bounds.DESTINATIONS_MAX) {
@@ -96,15 +83,14 @@ final class AlertSettingReader {
     return all;
   }
 
-  private Decoded<List<Destination>> address(String text, boolean strict) {
+  private Decoded<List<Destination>> address(String text) {
     if (text.startsWith(Destination.FILE)) {
       return destinationsFromFile(text);
     }
-    boolean tolerated = !strict && Template.isUsableUrl(text);
     return Decoding.flatMap(
-        strict ? Address.parse(text) : Address.parseTolerant(text),
+        Address.parse(text),
         good -> {
-          boolean checked = good.service() == Address.Service.WEBHOOK && !tolerated;
+          boolean checked = good.service() == Address.Service.WEBHOOK;
           Decoded<String> url =
               Decoding.acceptUnless(checked ? Template.urlError(text) : Optional.empty(), text);
           return Decoding.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
@@ -176,14 +162,11 @@ final class AlertSettingReader {
   }
 
   private Optional<List<Destination>> webhook(Section destination) {
-    Optional<List<Destination>> addresses =
-        destination.parse("webhook", destination.tolerant("webhook", this::webAddress));
+    Optional<List<Destination>> addresses = destination.parse("webhook", this::webAddress);
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     destination.section("headers").ifPresent(section -> headers(section, headers));
     String type = headers.getOrDefault("Content-Type", "");
-    Section.VersionedParser<String> body = (text, strict) -> template(text, type, strict);
-    String template =
-        destination.parse("template", destination.tolerant("template", body)).orElse("");
+    String template = destination.parse("template", text -> template(text, type)).orElse("");
     String method = destination.parse("method", AlertSettingReader::method).orElse("");
     if (method.equals("GET") && !template.isEmpty()) {
       destination.reportError(
@@ -196,21 +179,19 @@ final class AlertSettingReader {
             .toList());
   }
 
-  private Decoded<List<Destination>> webAddress(String text, boolean strict) {
+  private Decoded<List<Destination>> webAddress(String text) {
     return text.startsWith(Destination.FILE) || UrlReader.isHttpUrl(text)
-        ? address(text, strict)
+        ? address(text)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; give other addresses without `webhook`");
   }
 
-  private static Decoded<String> template(String text, String contentType, boolean strict) {
-    boolean tolerated = !strict && Template.isUsable(text, contentType);
+  private static Decoded<String> template(String text, String contentType) {
     if (text.length() > TEMPLATE_CHARACTERS_MAX) {
       return new Decoded.Rejected<>(
           "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it");
     }
-    return Decoding.acceptUnless(
-        tolerated ? Optional.empty() : Template.bodyError(text, contentType), text);
+    return Decoding.acceptUnless(Template.bodyError(text, contentType), text);
   }
 
   private static Decoded<String> method(String text) {
@@ -231,19 +212,18 @@ final class AlertSettingReader {
             section.name() + ": " + Wording.quote(name) + " is not an allowed header; remove it");
       } else {
         section
-            .value(section.name(name), entry.value(), section.tolerant(name, this::header))
+            .value(section.name(name), entry.value(), this::header)
             .ifPresent(value -> headers.put(name, value.value()));
       }
     }
   }
 
-  private Decoded<String> header(String text, boolean strict) {
+  private Decoded<String> header(String text) {
     if (text.startsWith(Destination.FILE)) {
       return Decoding.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
     }
-    boolean tolerated = !strict && Template.isUsable(text, "text/plain");
     if (text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)) {
-      return Decoding.acceptUnless(tolerated ? Optional.empty() : Template.headerError(text), text);
+      return Decoding.acceptUnless(Template.headerError(text), text);
     }
     return new Decoded.Rejected<>(
         "must be one line of at most " + HEADER_CHARACTERS_MAX + " ASCII characters; change it");

@@ -240,7 +240,6 @@ public record ConsentFile(Path path, boolean rootOwned) {
         .formatted(
             consent.grants().contains("orders"),
             consent.grants().contains("scripts"),
-            // Write these only if accepted, because earlier releases warn about unknown keys.
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
             consent.grants().contains("drives") ? "  drives: true\n" : "",
             consent.carry().map(value -> "  carry: " + value + "\n").orElse(""),

@@ -16,7 +16,6 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,10 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Reads the settings of a configuration file: the structured keys, and the flat keys of early
- * versions. A file may give a setting in one of these forms only.
- */
+/** Reads the settings of a configuration file. */
 final class FileReader {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}");
 
@@ -76,12 +72,7 @@ final class FileReader {
   }
 
   private void read() {
-    SettingKey.values().stream()
-        .filter(key -> !key.equals(SettingKey.NOTICES_ALIVE))
-        .forEach(this::readValue);
-    readLegacyDuration(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
-    readLegacyDuration(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
-    readLegacyDuration(SettingKey.MAX_AGE, "max_sync_age_seconds");
+    SettingKey.values().forEach(this::readValue);
     readAcceptedLists();
     readLabels();
     readPeers();
@@ -118,24 +109,9 @@ final class FileReader {
 
   private <T> void readValue(SettingKey.Value<T> setting) {
     String key = setting.name().substring(setting.name().lastIndexOf('.') + 1);
-    Section.VersionedParser<T> reader =
-        (text, strict) ->
-            setting.read(text, strict ? this::path : name -> legacyPath(setting, name));
     sectionOf(setting)
-        .flatMap(section -> section.value(key, section.tolerant(key, reader)))
+        .flatMap(section -> section.value(key, text -> setting.read(text, this::path)))
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
-  }
-
-  /**
-   * Parses a path leniently, because the first release accepted any name for its data folder and
-   * created that folder.
-   */
-  private Decoded<Path> legacyPath(SettingKey<?> key, String text) {
-    boolean isStore = key.equals(SettingKey.TASK_STORE) || key.equals(SettingKey.STATE_STORE);
-    if (isStore && PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store) {
-      return Files.exists(store.value().resolveSibling(".")) ? store : path(text);
-    }
-    return key.equals(SettingKey.DATA_DIR) ? PathText.readOrExisting(text, base, home) : path(text);
   }
 
   private Optional<Section> sectionOf(SettingKey<?> key) {
@@ -154,25 +130,6 @@ final class FileReader {
           broker.rejectUnsupported("tls");
         });
     section("discovery").ifPresent(discovery -> discovery.rejectUnless("any_broker", "false"));
-  }
-
-  /** Reads a duration from a legacy top-level key, such as {@code sync_interval_seconds}. */
-  private void readLegacyDuration(SettingKey.Value<Long> setting, String flatName) {
-    Optional<SourcedValue<Long>> flat =
-        root.value(flatName, text -> setting.read(text, this::path));
-    Optional<SourcedValue<Long>> structured = layer.get(setting);
-    if (flat.isPresent() && structured.isPresent()) {
-      faults.add(
-          flat.get().origin(),
-          flatName
-              + ": `"
-              + setting.name()
-              + "` in line "
-              + structured.get().origin().line()
-              + " is the same setting; remove one");
-    } else {
-      layer.put(setting, flat);
-    }
   }
 
   private void readLabels() {

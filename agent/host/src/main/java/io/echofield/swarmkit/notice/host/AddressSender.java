@@ -65,7 +65,7 @@ final class AddressSender implements AlertSender {
   static Address resolveAddress(String text) throws DeliveryException {
     Decoded<Address> read;
     try {
-      read = Address.parseTolerant(AddressFile.resolve(text));
+      read = Address.parseLiteral(AddressFile.resolve(text));
     } catch (IOException e) {
       throw new DeliveryException(e.getMessage(), true, e);
     }

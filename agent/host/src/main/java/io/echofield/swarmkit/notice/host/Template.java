@@ -115,26 +115,14 @@ public final class Template {
     if (lacksText && ForeignPlaceholders.containsLikely(template)) {
       return Optional.of(FOREIGN_PLACEHOLDER_ERROR);
     }
+    Format format = formatOf(template, contentType);
     return placeholderError(template)
         .or(() ->
-            isUsable(template, contentType)
+            format != Format.JSON || isJson(fill(template, format, SAMPLE))
                 ? Optional.empty()
                 : Optional.of(
                     "is not valid JSON; check quotes and commas, and put placeholders in"
                         + " quotes: \"{text}\""));
-  }
-
-  /**
-   * Whether release 0.1.0 accepts the template. Placeholders of other tools are allowed and left
-   * unexpanded.
-   */
-  public static boolean isUsable(String template, String contentType) {
-    Format format = formatOf(template, contentType);
-    return PLACEHOLDER
-            .matcher(template)
-            .results()
-            .allMatch(placeholder -> PLACEHOLDER_NAMES.contains(placeholder.group(1)))
-        && (format != Format.JSON || isJson(fill(template, format, SAMPLE)));
   }
 
   /** Validates a webhook URL; see {@link #bodyError}. */
@@ -146,11 +134,10 @@ public final class Template {
                 : Optional.of("must be a URL; write a lone % as %25"));
   }
 
-  /** Whether release 0.1.0 accepts the webhook URL; see {@link #isUsable}. */
-  public static boolean isUsableUrl(String url) {
+  private static boolean isUsableUrl(String url) {
     try {
       uri(url, SAMPLE);
-      return isUsable(withoutUser(url), Format.PLAIN.contentType());
+      return true;
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -146,6 +146,14 @@ class HostSendersTest {
   }
 
   @Test
+  void anAddressIsUsedLiterallyEvenIfItLooksLikeAVariable() throws Exception {
+    Path file =
+        Files.writeString(folder.resolve("to"), "http://" + server.hostPort() + "/$MY_HOOK");
+    send("file:" + file);
+    assertThat(server.takeOnlyRequest().line()).isEqualTo("POST /$MY_HOOK");
+  }
+
+  @Test
   void aWebhookMayHaveAnyForm() throws Exception {
     Path secret = Files.writeString(folder.resolve("token"), "# of the gateway\nBearer s3\n");
     Map<String, String> headers =

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Reads the list {@code links} of a file and the flat key {@code sync_path} beside it. */
 public final class LinkListReader {
@@ -39,8 +38,7 @@ public final class LinkListReader {
     LinkListReader reader = new LinkListReader(base, home);
     Optional<SourcedValue<List<Yaml>>> items = root.items("links", Bounds.LINKS_MAX);
     items.ifPresent(list -> reader.readLinks(root, list.value()));
-    Optional<SourcedValue<Path>> folder =
-        root.value("sync_path", root.tolerant("sync_path", reader::path));
+    Optional<SourcedValue<Path>> folder = root.value("sync_path", reader::path);
     folder.ifPresent(given ->
         reader.drafts.add(
             LinkDraft.drop(given.origin(), "sync_path: ", Optional.empty(), given.value())));
@@ -59,7 +57,7 @@ public final class LinkListReader {
   private void readLink(Section link) {
     Optional<LinkName> name = link.parse("name", LinkTexts::name);
     Optional<SourcedValue<MqttUri>> mqtt = broker(link);
-    Optional<SourcedValue<Path>> files = link.value("files", link.tolerant("files", this::path));
+    Optional<SourcedValue<Path>> files = link.value("files", this::path);
     UNSUPPORTED_KINDS.forEach(link::rejectUnsupported);
     if (hasKey(link, "mqtt")) {
       readMqtt(link, name, mqtt);
@@ -86,9 +84,8 @@ public final class LinkListReader {
     link.finish();
   }
 
-  /** Parses a path. If not strict, takes it literally, as the first release did. */
-  private Decoded<Path> path(String text, boolean strict) {
-    return strict ? PathText.read(text, base, home) : PathText.literal(text, base, home);
+  private Decoded<Path> path(String text) {
+    return PathText.read(text, base, home);
   }
 
   /** Reads the key {@code mqtt}, which is one address or a list of addresses. */
@@ -102,13 +99,10 @@ public final class LinkListReader {
 
   private void readMqtt(
       Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
-    String key = LinkOptions.PASSWORD_FILE.name();
+    LinkOptions.Paths paths = paths();
     LinkOptions siblingOptions =
-        LinkOptions.fromSiblingKeys(
-            link, name, LinkOptions.MQTT_OPTIONS, paths(link.tolerant(key, this::path)));
+        LinkOptions.fromSiblingKeys(link, name, LinkOptions.MQTT_OPTIONS, paths);
     if (uri.isPresent()) {
-      String option = link.name("mqtt") + ": " + key;
-      LinkOptions.Paths paths = paths(link.tolerant(option, uri.get().origin(), this::path));
       Decoded<LinkDraft> read =
           MqttDraft.of(uri.get().value(), siblingOptions, paths, link.origin(), link.name() + ": ");
       accept(link, "mqtt", uri.get().origin(), read).ifPresent(drafts::add);
@@ -116,7 +110,7 @@ public final class LinkListReader {
   }
 
   private void readHttp(Section link, Optional<LinkName> name) {
-    LinkOptions.Paths paths = paths(file -> path(file, true));
+    LinkOptions.Paths paths = paths();
     LinkOptions siblingOptions =
         LinkOptions.fromSiblingKeys(link, name, LinkOptions.HTTP_OPTIONS, paths);
     link.parse(
@@ -128,8 +122,8 @@ public final class LinkListReader {
         .ifPresent(drafts::add);
   }
 
-  private LinkOptions.Paths paths(Function<String, Decoded<Path>> password) {
-    return new LinkOptions.Paths(base, home, password);
+  private LinkOptions.Paths paths() {
+    return new LinkOptions.Paths(base, home, this::path);
   }
 
   private void readMeshtastic(Section link, Optional<LinkName> name) {

@@ -70,8 +70,8 @@ record LinkOptions(Map<Option<?>, Object> valueByOption) {
   record Option<T>(String name, BiFunction<String, Paths, Decoded<T>> reader) {}
 
   /**
-   * The context for resolving paths. {@code password} parses the path of a password file, for which
-   * earlier releases accepted more forms.
+   * The context for resolving paths. {@code password} parses the path of a password file, which in
+   * {@code --link} may have any name if it exists.
    */
   record Paths(Path base, Path home, Function<String, Decoded<Path>> password) {
     Decoded<Path> read(String text) {

@@ -119,14 +119,7 @@ final class ActionReader {
       parameter.ifPresent(variable::add);
       return parameter.isPresent();
     }
-    Section.VersionedParser<String> reader =
-        (text, strict) ->
-            !strict
-                    && form instanceof HandlerForm.Folder
-                    && HandlerForm.Folder.literalFault(text).isEmpty()
-                ? new Decoded.Accepted<>(text)
-                : validate(text, form);
-    Optional<SourcedValue<String>> valid = section.value(key, section.tolerant(key, reader));
+    Optional<SourcedValue<String>> valid = section.value(key, text -> validate(text, form));
     valid.ifPresent(given -> fixed.put(name, given.value()));
     return valid.isPresent();
   }
@@ -158,7 +151,8 @@ final class ActionReader {
   private static Decoded<String> validate(String text, HandlerForm.Form form) {
     return form.fault(text)
         .<Decoded<String>>map(fault ->
-            new Decoded.Rejected<>(fault + ", not " + Wording.quote(text) + "; correct it"))
+            new Decoded.Rejected<>(
+                fault + ", not " + Wording.quote(text) + "; " + form.advice(text)))
         .orElseGet(() -> new Decoded.Accepted<>(form.canonical(text)));
   }
 

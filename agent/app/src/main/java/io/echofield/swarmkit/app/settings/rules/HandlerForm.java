@@ -131,6 +131,11 @@ record HandlerForm(
     /** Returns why a value is invalid, as a "must be" phrase; empty if it is valid. */
     Optional<String> fault(String value);
 
+    /** Returns how to correct a value that has a fault. */
+    default String advice(String value) {
+      return "correct it";
+    }
+
     /** Returns a valid value in the canonical form that handlers expect. */
     default String canonical(String value) {
       return value;
@@ -239,14 +244,15 @@ record HandlerForm(
     @Override
     public Optional<String> fault(String value) {
       Optional<PathText.Mistake> mistake = PathText.findMistake(value);
-      return mistake.map(found -> "must be " + found.expected()).or(() -> literalFault(value));
+      return mistake.map(found -> "must be " + found.expected()).or(() -> absoluteFault(value));
     }
 
-    /**
-     * Checks only that the path is absolute and has no dot segments, because the first release
-     * accepted any name.
-     */
-    static Optional<String> literalFault(String value) {
+    @Override
+    public String advice(String value) {
+      return PathText.findMistake(value).map(PathText.Mistake::advice).orElse("correct it");
+    }
+
+    private static Optional<String> absoluteFault(String value) {
       boolean dots =
           List.of(value.split("/", -1)).stream().anyMatch(part -> part.matches("\\.{1,2}"));
       return ABSOLUTE.matcher(value).matches() && !dots

@@ -23,7 +23,6 @@ public final class Faults {
           .thenComparingInt(fault -> fault.at().column());
 
   private final List<Fault> faults = new ArrayList<>();
-  private final Set<Origin> toleratedOrigins = new HashSet<>();
   private final Set<Origin> explainedOrigins = new HashSet<>();
 
   /** The name of a suspicious character that may come from pasted text, by file and line. */
@@ -38,8 +37,12 @@ public final class Faults {
         .ifPresent(name -> oddCharacterByLine.put(Origin.file(file, number, 1), name));
   }
 
-  /** Records that the error at this location already mentions its pasted character. */
-  public void markExplained(Origin origin) {
+  /**
+   * Adds an error that explains all others at its location, which are then left out. The message
+   * must itself mention any pasted character.
+   */
+  public void addCause(Origin origin, String message) {
+    faults.add(new Fault(origin, Texts.withoutControls(message)));
     explainedOrigins.add(origin);
   }
 
@@ -48,35 +51,15 @@ public final class Faults {
    * characters.
    */
   public void add(Origin origin, String message) {
-    // If a tolerated error exists at this location, it is the cause: make it fatal instead of
-    // adding another.
-    if (!toleratedOrigins.remove(origin)) {
+    if (!explainedOrigins.contains(origin)) {
       String odd =
-          explainedOrigins.contains(origin)
-              ? ""
-              : Optional.ofNullable(
-                      oddCharacterByLine.get(Origin.file(origin.source(), origin.line(), 1)))
-                  .or(() -> PastedText.describeTypographic(message))
-                  .map(name -> "; the line contains " + name)
-                  .orElse("");
+          Optional.ofNullable(
+                  oddCharacterByLine.get(Origin.file(origin.source(), origin.line(), 1)))
+              .or(() -> PastedText.describeTypographic(message))
+              .map(name -> "; the line contains " + name)
+              .orElse("");
       faults.add(new Fault(origin, Texts.withoutControls(message) + odd));
     }
-  }
-
-  /**
-   * Adds an error in input that an earlier release accepted. It does not prevent the node from
-   * starting.
-   */
-  public void tolerate(Origin origin, String message) {
-    if (faults.stream().noneMatch(fault -> fault.at().equals(origin))) {
-      add(origin, message);
-      toleratedOrigins.add(origin);
-    }
-  }
-
-  /** Returns whether a node can start despite these faults. */
-  public boolean areTolerated() {
-    return faults.size() == toleratedOrigins.size();
   }
 
   public boolean isEmpty() {

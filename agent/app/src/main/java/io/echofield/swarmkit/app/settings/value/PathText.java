@@ -108,8 +108,8 @@ public final class PathText {
         : read(text, base, home);
   }
 
-  /** As {@link #read}, but accepts any name, as the first release did. */
-  public static Decoded<Path> literal(String text, Path base, Path home) {
+  /** As {@link #read}, but accepts any name. */
+  private static Decoded<Path> literal(String text, Path base, Path home) {
     if (text.isBlank()) {
       return reject("a path", text, "write the name of a file or folder");
     }

@@ -84,7 +84,7 @@ public class SettingKey<T> {
   public static final Value<Anonymous> BROKER_ANONYMOUS =
       keyword("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
 
-  /** A key that the first release accepted. It has never had an effect. */
+  /** Accepted and ignored: the broker always runs in a separate process. */
   public static final Value<Boolean> BROKER_IN_PROCESS = bool("broker.in_process", false);
 
   public static final Value<Boolean> BROKER_INSECURE = bool("broker.insecure", false);

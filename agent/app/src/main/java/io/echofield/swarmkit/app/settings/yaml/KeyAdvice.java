@@ -50,6 +50,13 @@ final class KeyAdvice {
   private static final Map<String, String> KEY_BY_SYNONYM =
       Map.of("exclude", "except", "excludes", "except", "ignore", "except", "include", "only");
 
+  /** Top-level keys that are refused, with the key to write instead. */
+  private static final Map<String, SettingKey<?>> KEY_BY_FLAT_NAME =
+      Map.of(
+          "health_interval_seconds", SettingKey.HEALTH_INTERVAL,
+          "sync_interval_seconds", SettingKey.SYNC_INTERVAL,
+          "max_sync_age_seconds", SettingKey.MAX_AGE);
+
   private KeyAdvice() {}
 
   private static SortedMap<String, Set<String>> sections() {
@@ -113,6 +120,7 @@ final class KeyAdvice {
     String key = entry.key();
     return findMissingSpace(key)
         .map(MissingSpace::advice)
+        .or(() -> flatKeyAdvice(path, entry))
         .or(() -> Wording.correctionFor(key, known).map(other -> suggestKey(path, key, other)))
         .or(() ->
             Optional.ofNullable(KEY_BY_SYNONYM.get(key))
@@ -126,6 +134,17 @@ final class KeyAdvice {
             known.isEmpty() || known.size() > LISTED_KEYS_MAX
                 ? "remove it"
                 : "known keys: " + String.join(", ", known));
+  }
+
+  private static Optional<String> flatKeyAdvice(String path, Yaml.Entry entry) {
+    String value = entry.value() instanceof Yaml.Scalar scalar ? scalar.text() : "30s";
+    return Optional.ofNullable(KEY_BY_FLAT_NAME.get(path + entry.key()))
+        .map(SettingKey::name)
+        .map(name ->
+            "use `"
+                + name
+                + "`, like "
+                + Wording.quote(name.replace(".", ": {") + ": " + value + "}"));
   }
 
   private static String suggestKey(String path, String key, String other) {

@@ -89,36 +89,6 @@ public final class Section {
             });
   }
 
-  /**
-   * Parses a value either strictly, as this version does, or leniently, as an earlier release did.
-   */
-  public interface VersionedParser<T> {
-    Decoded<T> read(String text, boolean strict);
-  }
-
-  /**
-   * Returns a reader that also accepts input that only earlier releases allowed, and records it as
-   * a {@linkplain Faults#tolerate tolerated} fault.
-   */
-  public <T> Function<String, Decoded<T>> tolerant(
-      String name, Origin origin, VersionedParser<T> reader) {
-    return text -> {
-      Decoded<T> now = reader.read(text, true);
-      if (now instanceof Decoded.Rejected<T> rejected
-          && reader.read(text, false) instanceof Decoded.Accepted<T> accepted) {
-        faults.tolerate(origin, name + ": " + rejected.reason());
-        return accepted;
-      }
-      return now;
-    };
-  }
-
-  /** As {@link #tolerant(String, Origin, VersionedParser)}, for the value of a key. */
-  public <T> Function<String, Decoded<T>> tolerant(String key, VersionedParser<T> reader) {
-    return tolerant(
-        name(key), entry(key).map(found -> found.value().at()).orElse(origin()), reader);
-  }
-
   public Optional<SourcedValue<Boolean>> flag(String key) {
     return value(key, ValueReader::flag);
   }
@@ -220,9 +190,7 @@ public final class Section {
     for (Yaml.Entry entry : mapping.entries()) {
       if (!knownKeys.contains(entry.key())) {
         String advice =
-            isLarge()
-                ? "remove it"
-                : KeyAdvice.forUnknownKey(path, mapping, entry, knownKeys, listKeys::contains);
+            KeyAdvice.forUnknownKey(path, mapping, entry, knownKeys, listKeys::contains);
         reportError(entry.at(), "unknown key " + Wording.quote(path + entry.key()) + "; " + advice);
       }
     }
@@ -257,17 +225,7 @@ public final class Section {
    * a comma.
    */
   public Optional<String> splitValueAdvice(Yaml.Entry entry, boolean takesList) {
-    return isLarge()
-        ? Optional.empty()
-        : KeyAdvice.splitValueAdvice(mapping, entry, knownKeys, key -> takesList);
-  }
-
-  /**
-   * Returns whether the mapping has too many keys for advice, which compares each key with all
-   * others.
-   */
-  private boolean isLarge() {
-    return mapping.entries().size() > YamlReader.KEYS_MAX;
+    return KeyAdvice.splitValueAdvice(mapping, entry, knownKeys, key -> takesList);
   }
 
   /** Reports a configuration error at the given location. */

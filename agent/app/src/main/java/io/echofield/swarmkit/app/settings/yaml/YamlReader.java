@@ -40,19 +40,7 @@ public final class YamlReader {
    * Maximum number of keys in one mapping, because the advice for an unknown key compares it with
    * all others.
    */
-  static final int KEYS_MAX = 256;
-
-  /**
-   * The nesting depth of named checks and headers. Earlier releases did not limit the number of
-   * keys at this depth.
-   */
-  private static final int DEPTH_OF_NAMES = 4;
-
-  /**
-   * Maximum number of named checks or headers that is still tolerated. Each check has a thread in
-   * every health cycle.
-   */
-  private static final int NAMES_MAX = 4_096;
+  private static final int KEYS_MAX = 256;
 
   private static final Set<String> NULLS = Set.of("", "~", "null");
 
@@ -212,8 +200,7 @@ public final class YamlReader {
     if (!event.isPlain()) {
       return new Yaml.Scalar(originOf(event), text);
     } else if (TYPOGRAPHIC_QUOTE.matcher(text).lookingAt()) {
-      faults.markExplained(originOf(event));
-      faults.tolerate(
+      faults.addCause(
           originOf(event),
           Wording.quote(text)
               + " begins with a typographic quote, which YAML does not treat as a quote;"
@@ -248,12 +235,9 @@ public final class YamlReader {
     while (event instanceof NodeEvent keyEvent) {
       Yaml key = node(keyEvent, depth + 1);
       Origin position = originOf(keyEvent);
-      if (entries.size() == KEYS_MAX || entries.size() == NAMES_MAX) {
-        String message = "more than " + KEYS_MAX + " keys in one section; remove some";
-        if (depth < DEPTH_OF_NAMES || entries.size() == NAMES_MAX) {
-          throw new LimitExceededException(position, message);
-        }
-        faults.tolerate(position, message);
+      if (entries.size() == KEYS_MAX) {
+        throw new LimitExceededException(
+            position, "more than " + KEYS_MAX + " keys in one section; remove some");
       }
       Yaml value = node((NodeEvent) events.next(), depth + 1);
       Optional<KeyAdvice.MissingSpace> missingSpace = findMissingSpace(keyEvent, value);

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.agent;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.RequiredSettings;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
@@ -32,8 +31,7 @@ final class SettingsDiagnosis {
     List<Fault> faults =
         file.isEmpty() || (Files.exists(Path.of(file)) && !Files.isReadable(Path.of(file)))
             ? List.of()
-            : ToleratedErrors.strict(
-                    RequiredSettings.read(AgentFlags.none().with(Flag.CONFIG, file)))
+            : RequiredSettings.read(AgentFlags.none().with(Flag.CONFIG, file))
                 .fold(loaded -> List.of(), faulty -> faulty.faults());
     if (!faults.isEmpty()) {
       return Diagnosis.fix(

@@ -12,7 +12,6 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.app.plugins.MissingLibraries;
-import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.AlertSentences;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.explain.CollectPreflight;
@@ -118,8 +117,7 @@ public final class ConfigCheckCommand extends Subcommand {
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
     return wouldStart
         ? checkStartup(RequiredSettings.load(flags))
-        : ToleratedErrors.strict(RequiredSettings.read(flags))
-            .fold(this::checkLoaded, this::reportErrors);
+        : RequiredSettings.read(flags).fold(this::checkLoaded, this::reportErrors);
   }
 
   /**

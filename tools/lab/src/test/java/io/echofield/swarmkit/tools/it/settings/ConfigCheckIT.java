@@ -71,13 +71,11 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
-  void wouldStartPassesWhatAnEarlierReleaseAcceptedAndNothingElse() throws Exception {
+  void wouldStartPassesOnlyWhatTheAgentStartsWith() throws Exception {
     Path data = lab.data("van");
-    String earlier = "data_dir: " + data + "\nnotices: {to: 'http://127.0.0.1/$MY_HOOK'}\n";
-    String file = Files.writeString(folder.resolve("van.yaml"), earlier).toString();
-    assertThat(lab.run("config", "check", file).exit()).isEqualTo(78);
+    String file = Files.writeString(folder.resolve("van.yaml"), "data_dir: " + data).toString();
     assertThat(said(lab.run("config", "check", "--would-start", "-c", file)))
-        .contains("van.yaml:2:15", "would start");
+        .contains("would start");
     assertThat(data).doesNotExist();
 
     Files.createDirectories(data.resolve("keys"));
@@ -86,10 +84,10 @@ class ConfigCheckIT extends InLab {
     assertThat(keyless.exit()).as(keyless.toString()).isEqualTo(78);
     assertThat(keyless.err()).contains("lost its key");
 
-    Files.writeString(Path.of(file), "lables: {a: b}\n");
+    Files.writeString(Path.of(file), "notices: {to: 'http://127.0.0.1/$MY_HOOK'}\n");
     Lab.Result wrong = lab.run("config", "check", "--would-start", file);
     assertThat(wrong.exit()).as(wrong.toString()).isEqualTo(78);
-    assertThat(wrong.err()).contains("van.yaml:1:1");
+    assertThat(wrong.err()).contains("van.yaml:1:15", "variable");
   }
 
   @Test
