@@ -70,11 +70,6 @@ final class SharedConfiguration implements NodeConfiguration {
   }
 
   @Override
-  public List<String> unsupportedFeatures(String yaml) {
-    return NewerKeys.unsupportedRemarks(yaml);
-  }
-
-  @Override
   public Map<String, Object> fileError(String file, String message) {
     return ConfigDocument.of(new Fault(Origin.file(file), message));
   }

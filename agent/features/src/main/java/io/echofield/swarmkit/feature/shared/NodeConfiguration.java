@@ -53,9 +53,6 @@ public interface NodeConfiguration {
   /** Describes the masked settings of a text, by the first release that sees them, such as 0.3. */
   SortedMap<String, String> maskedKeys(String yaml);
 
-  /** Describes the schedule features in a settings file that release 3775dedd does not support. */
-  List<String> unsupportedFeatures(String yaml);
-
   /** Returns an error about a whole file, in the form of {@link CheckResult#faults}. */
   Map<String, Object> fileError(String file, String message);
 

@@ -63,9 +63,7 @@ record Rollout(
   static final RecordType<Void> PART =
       RecordType.part(SettingsTasks.PART, "a part of the shared settings");
 
-  /** Parameters that release 05d015c2 ignores. */
   static final String LINES = "lines";
-
   static final String SCRIPTS = "scripts";
   static final String PATTERN = "pattern";
 

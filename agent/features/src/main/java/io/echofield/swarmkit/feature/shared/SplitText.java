@@ -1,22 +1,23 @@
 package io.echofield.swarmkit.feature.shared;
 
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A shared file split into two texts, because release 05d015c2 rejects any text with an unknown
- * key. Each line appears in one text and is blank in the other, which preserves line numbers in
- * errors.
+ * A shared file as the two texts in which it travels and is stored. Each line appears in one text
+ * and is blank in the other, which preserves line numbers in errors.
  *
- * @param baseLines the lines that all releases understand: checks, limits and rules
+ * @param baseLines all lines but those of {@code scripts} and {@code schedules}
  * @param newerLines the lines of {@code scripts} and {@code schedules}; empty if there are none
  */
 public record SplitText(String baseLines, String newerLines) {
-  /** Starts a comment that preserves the original of a rewritten line. */
+  /**
+   * In {@link #newerLines}, only what follows the first such marker in a line counts. Release 0.4.0
+   * and stored texts have a simplified schedule before it.
+   */
   private static final String ORIGINAL_MARKER = " #written:";
 
   /** Splits a file. {@code isNewer} is given line numbers starting at 1. */
@@ -27,26 +28,14 @@ public record SplitText(String baseLines, String newerLines) {
     for (String line : lines(yaml)) {
       boolean moves = isNewer.test(++number);
       baseLines.add(moves ? "" : line);
-      newerLines.add(moves ? line : "");
+      newerLines.add(moves ? escape(line) : "");
     }
     return new SplitText(
         baseLines.toString(), newerLines.toString().isBlank() ? "" : newerLines.toString());
   }
 
-  /**
-   * Rewrites lines for releases that read scripts and schedules but do not support all their keys.
-   * The original of each line is kept in a comment.
-   *
-   * @param replacements the replacement lines, by line number starting at 1
-   */
-  public SplitText withReplacements(Map<Integer, String> replacements) {
-    StringJoiner shown = new StringJoiner("\n");
-    int number = 0;
-    for (String line : lines(newerLines)) {
-      String words = replacements.getOrDefault(++number, line).replace(ORIGINAL_MARKER, " #");
-      shown.add(words.equals(line) ? line : words.stripTrailing() + ORIGINAL_MARKER + line);
-    }
-    return new SplitText(baseLines, shown.toString());
+  private static String escape(String line) {
+    return line.contains(ORIGINAL_MARKER) ? ORIGINAL_MARKER + line : line;
   }
 
   /** Reassembles the original file. */

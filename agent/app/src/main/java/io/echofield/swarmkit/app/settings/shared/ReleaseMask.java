@@ -2,18 +2,25 @@ package io.echofield.swarmkit.app.settings.shared;
 
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Hides the new settings of one release from the releases before it. Immutable. */
 final class ReleaseMask {
   /** A source loses this key with any other, because the hidden one may protect files. */
   private static final String DELETE = "collect.delete";
+
+  /** The characters to escape, because they may end a quoted string or a line, or begin a mask. */
+  private static final Pattern ESCAPED = Pattern.compile("[^ -~]|[\"\\\\#]");
 
   private final String release;
   private final List<NewSetting> settings;
@@ -49,7 +56,7 @@ final class ReleaseMask {
         lines.subList(start, end).replaceAll(line -> marker + line);
         String indent = " ".repeat(section.at().column() - 1);
         view.sections.forEach(
-            rest -> lines.set(start, indent + NewerKeys.inOneLine(rest) + " " + lines.get(start)));
+            rest -> lines.set(start, indent + inOneLine(rest) + " " + lines.get(start)));
       }
       end = start;
     }
@@ -64,8 +71,8 @@ final class ReleaseMask {
   boolean keepsTheRestOf(String yaml) {
     String masked = apply(yaml);
     Faults faults = new Faults();
-    String actual = NewerKeys.toFlowMapping(NewerKeys.entries(masked, faults).stream());
-    String expected = NewerKeys.toFlowMapping(new EarlierView(entries(yaml)).sections.stream());
+    String actual = toFlowMapping(NewerKeys.entries(masked, faults).stream());
+    String expected = toFlowMapping(new EarlierView(entries(yaml)).sections.stream());
     return faults.isEmpty() && actual.equals(expected) && remove(masked).equals(yaml);
   }
 
@@ -85,6 +92,27 @@ final class ReleaseMask {
 
   private static List<Yaml.Entry> entries(String yaml) {
     return NewerKeys.entries(yaml, new Faults());
+  }
+
+  /** Formats entries as a one-line YAML flow mapping. */
+  static String toFlowMapping(Stream<Yaml.Entry> keys) {
+    return keys.map(ReleaseMask::inOneLine).collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String inOneLine(Yaml.Entry entry) {
+    return entry.key() + ": " + toFlowStyle(entry.value());
+  }
+
+  private static String toFlowStyle(Yaml value) {
+    if (value instanceof Yaml.Scalar scalar) {
+      Matcher signs = ESCAPED.matcher(scalar.text());
+      return '"'
+          + signs.replaceAll(sign -> Texts.format("\\\\U%08x", sign.group().codePointAt(0)))
+          + '"';
+    } else if (value instanceof Yaml.Items list) {
+      return list.items().stream().map(ReleaseMask::toFlowStyle).toList().toString();
+    }
+    return value instanceof Yaml.Mapping keys ? toFlowMapping(keys.entries().stream()) : "null";
   }
 
   /** What earlier releases may see of some top-level sections. */

@@ -46,8 +46,8 @@ public final class ScriptList {
   }
 
   /**
-   * Returns the YAML with script file names replaced by their action names, as release 3775dedd
-   * requires.
+   * Returns the YAML with script file names replaced by their action names, so that a schedule may
+   * name a script with underscores as its file does.
    */
   public static String withActionNames(String yaml) {
     SplitText split = NewerKeys.split(yaml);

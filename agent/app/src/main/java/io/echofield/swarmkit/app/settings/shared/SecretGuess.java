@@ -13,10 +13,7 @@ import java.util.stream.Stream;
  * with the text.
  */
 final class SecretGuess {
-  /**
-   * Matches likely secrets in shared settings. Release 3775dedd refuses received settings by the
-   * same pattern.
-   */
+  /** Matches likely secrets in shared settings. */
   private static final Pattern SETTINGS_SECRET =
       Pattern.compile(
           "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"

@@ -36,7 +36,7 @@ class MaskedKeysTest {
     String received = NewerKeys.split(keys.mask(yaml)).original();
     keys.check("a.yaml", yaml, faults);
 
-    assertThat(NewerKeys.toFlowMapping(NewerKeys.entries(received, faults).stream()))
+    assertThat(ReleaseMask.toFlowMapping(NewerKeys.entries(received, faults).stream()))
         .doesNotContain("collect", "mqtt");
     assertThat(faults.inOrder()).isEmpty();
     assertThat(keys.unmask(received)).isEqualTo(yaml);
@@ -113,7 +113,7 @@ class MaskedKeysTest {
   }
 
   private String parsed(String yaml) {
-    return NewerKeys.toFlowMapping(NewerKeys.entries(yaml, faults).stream());
+    return ReleaseMask.toFlowMapping(NewerKeys.entries(yaml, faults).stream());
   }
 
   @Test

@@ -141,7 +141,7 @@ class SharedScriptsTest {
   }
 
   @Test
-  void anEarlierReleaseGetsTheOtherKeysInTheirLines() {
+  void theOtherKeysStayInTheirLines() {
     String yaml =
         "# all\nscripts:\n- maps\nhealth:\n  interval: 1m\nschedules: [{do: maps,\n  every: 1h}]\n";
 

@@ -55,7 +55,7 @@ class SharedSensorsTest {
   @Test
   void releasedNodesSeeTheRest() {
     assertThat(
-            NewerKeys.toFlowMapping(
+            ReleaseMask.toFlowMapping(
                 NewerKeys.entries(MaskedKeys.ALL.mask(SHARED), new Faults()).stream()))
         .isEqualTo("{health: {checks: {reach: {web: \"127.0.0.1\"}}}}");
   }
