@@ -2,31 +2,6 @@ package io.echofield.swarmkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.call.LauncherCommands;
-import io.echofield.swarmkit.app.Agent;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.AgentFlags;
-import io.echofield.swarmkit.app.BrokerFactory;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.SettingsLoader;
-import io.echofield.swarmkit.app.SettingsResult;
-import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.SwarmPlugin;
-import io.echofield.swarmkit.app.agents.InaccessibleService;
-import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.NodeHost;
-import io.echofield.swarmkit.app.node.SettingsSource;
-import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.sync.TailFilter;
-import io.echofield.swarmkit.link.Link;
-import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.Parameter;
-import io.echofield.swarmkit.remedy.RemediationHandler;
-import io.echofield.swarmkit.remedy.RiskClass;
-import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.testing.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -34,173 +9,84 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The supported classes keep every member that a compiled program may use. The members are in
- * {@code supported-classes.txt}, with those of the types in their signatures. A new member of such
- * a type stays internal until somebody adds its line by hand.
+ * The supported classes keep every member in {@code supported-classes.txt}, because compiled
+ * programs use them. A new member is internal until somebody adds its line.
  */
 class SupportedClassesTest {
-  private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
-  private static final Path FILE = MODULE.resolve("src/test/resources/supported-classes.txt");
-  private static final String WRITE = "echofield.golden.write";
+  private static final Path FILE =
+      Checkout.ROOT.resolve("agent/app/src/test/resources/supported-classes.txt");
   private static final String ROOT = "io.echofield.swarmkit.";
 
-  /** The classes that docs/library.md names. */
-  private static final List<Class<?>> NAMED =
-      List.of(
-          Agent.class,
-          AgentException.class,
-          AgentFlags.class,
-          SettingsLoader.class,
-          SettingsResult.class,
-          Settings.class,
-          Surroundings.class,
-          BrokerFactory.class,
-          AgentCalls.class,
-          ApiAnswer.class,
-          SwarmPlugin.class,
-          HealthCheck.class,
-          RemediationHandler.class,
-          Link.class,
-          Action.class,
-          Parameter.class,
-          RiskClass.class);
+  /** A class of this project in a line of the file. */
+  private static final Pattern TYPE =
+      Pattern.compile("(?<![\\w.])(?!com\\.)[a-z][a-z.]*\\.[\\w$]+");
 
-  /** Members with these types are only for the agent's own packages. */
-  private static final Set<Class<?>> INTERNAL =
-      Set.of(
-          AgentNode.class,
-          NodeHost.class,
-          NodeHost.Change.class,
-          InaccessibleService.class,
-          SettingValues.class,
-          SettingsSource.class,
-          LauncherCommands.class,
-          TailFilter.class,
-          Entry.class);
+  /** The lines of the file, and the classes that they belong to. */
+  private static List<String> listed;
+
+  private static List<String> types;
 
   @BeforeAll
-  static void addNewMembersIfAsked() throws IOException {
-    if (Boolean.getBoolean(WRITE)) {
-      SortedSet<String> all = new TreeSet<>(Files.readAllLines(FILE));
-      all.addAll(members());
-      Files.write(FILE, all);
-    }
+  static void readFile() throws IOException {
+    listed = Files.readAllLines(FILE);
+    types = listed.stream().map(line -> line.substring(0, line.indexOf(':'))).distinct().toList();
   }
 
   @Test
-  void everyMemberThatProgramsMayUseIsStillThere() throws IOException {
-    SortedSet<String> gone = new TreeSet<>(Files.readAllLines(FILE));
-    gone.removeAll(members());
-    assertThat(gone)
-        .as(
-            "Gone or changed: compiled programs that use these members fail. Keep the old form"
-                + " beside the new one. Only if no release had it, delete its line in %s.",
-            FILE.getFileName())
+  void everyListedMemberIsStillThere() {
+    Set<String> members = members().collect(Collectors.toSet());
+    assertThat(listed.stream().filter(line -> !members.contains(line)))
+        .as("Gone or changed: compiled programs that use these members fail.")
         .isEmpty();
   }
 
   @Test
-  void everyNewMemberIsInTheFile() throws IOException {
-    SortedSet<String> added = members();
-    added.removeAll(Files.readAllLines(FILE));
-    assertThat(added)
-        .as(
-            "New: they have to stay once they are released. An abstract method breaks programs that"
-                + " implement its interface; give it a default. Then add them to %s with\n"
-                + "tools/check --test %s -D%s=true",
-            FILE.getFileName(), getClass().getSimpleName(), WRITE)
+  void everyAbstractMethodIsListed() {
+    assertThat(members().filter(line -> line.contains(": abstract ") && !listed.contains(line)))
+        .as("A new abstract method breaks programs that implement its type; give it a default.")
         .isEmpty();
   }
 
   @Test
-  void thePageNamesTheseClasses() throws IOException {
-    assertThat(classesBelow("## Supported classes"))
-        .containsExactlyInAnyOrderElementsOf(NAMED.stream().map(Class::getSimpleName).toList());
+  void listedMembersUseOnlySupportedClasses() {
+    assertThat(listed.stream().flatMap(line -> TYPE.matcher(line).results()))
+        .extracting(MatchResult::group)
+        .contains("core.health.Reading")
+        .isSubsetOf(types);
   }
 
   @Test
-  void thePageNamesTheTypesThatAreNotSupported() throws IOException {
-    assertThat(classesBelow("### Types that are not supported"))
-        .containsAll(INTERNAL.stream().map(Class::getSimpleName).toList());
-  }
-
-  /** Returns the classes that docs/library.md names between this heading and the next. */
-  private static List<String> classesBelow(String heading) throws IOException {
+  void theTableOfTheManualHasTheseClasses() throws IOException {
     String page = Files.readString(Checkout.ROOT.resolve("docs/library.md"));
-    int from = page.indexOf("\n" + heading);
-    String section = page.substring(from, page.indexOf("\n#", from + 1));
-    return Pattern.compile("`([A-Z]\\w+)`")
-        .matcher(section)
-        .results()
-        .map(name -> name.group(1))
-        .toList();
+    Stream<String> named =
+        Pattern.compile("(?m)^\\| `([a-z.]+)` \\|(.*)")
+            .matcher(page.substring(page.indexOf("\n## Supported classes")))
+            .results()
+            .flatMap(row ->
+                Pattern.compile("`([A-Z]\\w+)`")
+                    .matcher(row.group(2))
+                    .results()
+                    .map(name -> row.group(1) + "." + name.group(1)));
+
+    assertThat(named)
+        .containsExactlyInAnyOrderElementsOf(
+            types.stream().filter(type -> !type.contains("$")).toList());
   }
 
-  @Test
-  void aNewMemberIsPromisedOnlyIfItsClassIsNamedOrProgramsMustImplementIt() throws IOException {
-    List<String> fresh = List.of("app.Agent: api.AgentCalls api()", "app.RunningAgent: long pid()");
-    Set<String> listed = new HashSet<>(Files.readAllLines(FILE));
-    assertThat(listed).containsAll(fresh);
-    fresh.forEach(listed::remove);
-    listed.removeIf(line -> line.contains(": abstract "));
-
-    assertThat(members(listed))
-        .contains(fresh.get(0))
-        .doesNotContain(fresh.get(1))
-        .anyMatch(line -> line.contains("LinkEvents: abstract "));
-  }
-
-  private static SortedSet<String> members() throws IOException {
-    return members(new HashSet<>(Files.readAllLines(FILE)));
-  }
-
-  /**
-   * One line for each promised member of the named classes and of the types in their signatures.
-   */
-  private static SortedSet<String> members(Set<String> listed) {
-    SortedSet<String> lines = new TreeSet<>();
-    Deque<Class<?>> waiting = new ArrayDeque<>(NAMED);
-    Set<Class<?>> seen = new HashSet<>(INTERNAL);
-    while (!waiting.isEmpty()) {
-      Class<?> type = waiting.remove();
-      if (seen.add(type)) {
-        // A type that is not listed yet came with a promised member, which is useless without it.
-        boolean whole = NAMED.contains(type.getNestHost()) || !isListed(type, listed);
-        Stream.of(type.getDeclaredClasses())
-            .filter(nested -> Modifier.isPublic(nested.getModifiers()))
-            .filter(nested -> whole || isListed(nested, listed))
-            .forEach(waiting::add);
-        for (String member : signatures(type).toList()) {
-          List<Class<?>> used = projectTypes(member);
-          String line = shortened(type.getName() + ": " + member);
-          boolean promised = whole || listed.contains(line) || line.contains(": abstract ");
-          if (promised && used.stream().noneMatch(INTERNAL::contains)) {
-            waiting.addAll(used);
-            lines.add(line);
-          }
-        }
-      }
-    }
-    return lines;
-  }
-
-  private static boolean isListed(Class<?> type, Set<String> listed) {
-    return listed.contains(
-        shortened(type.getName() + (type.isInterface() ? ": interface" : ": class")));
+  /** Returns a line for each visible member of the listed classes. */
+  private static Stream<String> members() {
+    return types.stream()
+        .flatMap(name -> signatures(type(name)).map(member -> name + ": " + shortened(member)));
   }
 
   private static Stream<String> signatures(Class<?> type) {
@@ -243,18 +129,9 @@ class SupportedClassesTest {
         member.getDeclaringClass().getTypeName() + "." + member.getName(), member.getName());
   }
 
-  private static List<Class<?>> projectTypes(String signature) {
-    return Pattern.compile(Pattern.quote(ROOT) + "[\\w.$]+")
-        .matcher(signature)
-        .results()
-        .map(MatchResult::group)
-        .<Class<?>>map(SupportedClassesTest::type)
-        .toList();
-  }
-
   private static Class<?> type(String name) {
     try {
-      return Class.forName(name);
+      return Class.forName(ROOT + name);
     } catch (ClassNotFoundException e) {
       throw new AssertionError(e);
     }

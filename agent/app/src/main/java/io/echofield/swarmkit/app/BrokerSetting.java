@@ -31,25 +31,6 @@ public record BrokerSetting(
     }
   }
 
-  /** Creates settings without a second listener and with {@code insecure} off. */
-  public BrokerSetting(boolean enabled, String bind, int port, Anonymous anonymous) {
-    this(enabled, bind, port, anonymous, false, Optional.empty());
-  }
-
-  /**
-   * Kept for compatibility with earlier releases. Ignores {@code inProcess}: the broker always runs
-   * in a separate process.
-   */
-  public BrokerSetting(
-      boolean enabled, String bind, int port, Anonymous anonymous, boolean inProcess) {
-    this(enabled, bind, port, anonymous);
-  }
-
-  /** Always returns false. Kept for compatibility with earlier releases. */
-  public boolean inProcess() {
-    return false;
-  }
-
   /** Returns the address that listens on all network interfaces at this port. */
   public static HostPort everywhere(int tlsPort) {
     return new HostPort("0.0.0.0", tlsPort);

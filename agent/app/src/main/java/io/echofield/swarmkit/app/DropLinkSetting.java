@@ -2,7 +2,6 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import java.nio.file.Path;
-import java.util.function.Function;
 
 /**
  * A link through files in a shared folder.
@@ -13,13 +12,5 @@ public record DropLinkSetting(LinkName name, Path folder) implements LinkSetting
   @Override
   public String address() {
     return "file:" + folder;
-  }
-
-  @Override
-  public <R> R fold(
-      Function<MqttLinkSetting, R> mqtt,
-      Function<DropLinkSetting, R> drop,
-      Function<HttpLinkSetting, R> http) {
-    return drop.apply(this);
   }
 }

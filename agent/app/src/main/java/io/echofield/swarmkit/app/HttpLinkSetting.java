@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Tariff;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Settings of a link to another node's HTTP hub.
@@ -33,18 +32,6 @@ public record HttpLinkSetting(
   /** The port of HTTP over TLS. */
   public static final int TLS_PORT_DEFAULT = 443;
 
-  /** Creates settings for an unmetered link. */
-  public HttpLinkSetting(
-      LinkName name,
-      String host,
-      int port,
-      String path,
-      Optional<String> userName,
-      Optional<Path> passwordFile,
-      Security security) {
-    this(name, host, port, path, userName, passwordFile, security, Optional.empty());
-  }
-
   public HttpLinkSetting {
     if (host.isBlank() || port < 1 || port > HostPort.PORT_MAX) {
       throw new IllegalArgumentException("invalid node address: \"" + host + "\":" + port);
@@ -62,13 +49,5 @@ public record HttpLinkSetting(
   @Override
   public String address() {
     return (tls() ? "https://" : "http://") + new HostPort(host, port).text() + path;
-  }
-
-  @Override
-  public <R> R fold(
-      Function<MqttLinkSetting, R> mqtt,
-      Function<DropLinkSetting, R> drop,
-      Function<HttpLinkSetting, R> http) {
-    return http.apply(this);
   }
 }

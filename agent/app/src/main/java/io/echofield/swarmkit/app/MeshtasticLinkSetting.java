@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 
 /**
  * A link over a Meshtastic radio.
@@ -23,15 +22,5 @@ public record MeshtasticLinkSetting(
   @Override
   public String address() {
     return "meshtastic:" + radio.text();
-  }
-
-  /** Always throws, because callers of this overload predate Meshtastic links. */
-  @Override
-  public <R> R fold(
-      Function<MqttLinkSetting, R> mqtt,
-      Function<DropLinkSetting, R> drop,
-      Function<HttpLinkSetting, R> http) {
-    throw new IllegalStateException(
-        "this program cannot read the link " + name + ": Meshtastic links are not supported");
   }
 }

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.link.Tariff;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -157,69 +156,6 @@ public record MqttLinkSetting(
     }
   }
 
-  /** Creates settings for an unmetered link. */
-  public MqttLinkSetting(
-      LinkName name,
-      List<HostPort> brokers,
-      Optional<String> webSocketPath,
-      Security security,
-      Login login,
-      String topicPrefix,
-      Optional<Radio> radio) {
-    this(name, brokers, webSocketPath, security, login, topicPrefix, radio, Optional.empty());
-  }
-
-  /** Creates settings for a broker with a single address. */
-  public MqttLinkSetting(
-      LinkName name,
-      String host,
-      int port,
-      Optional<String> userName,
-      Optional<Path> passwordFile,
-      boolean swarm,
-      Profile profile,
-      Security security) {
-    this(
-        name,
-        List.of(new HostPort(host, port)),
-        Optional.empty(),
-        security,
-        new Login(userName, passwordFile, swarm, Optional.empty()),
-        "",
-        profile == Profile.LAN
-            ? Optional.empty()
-            : Optional.of(
-                new Radio(
-                    Radio.FRAME_BYTES_DEFAULT,
-                    Radio.BITS_PER_SECOND_DEFAULT,
-                    Radio.AIRTIME_PERCENT_DEFAULT)));
-  }
-
-  /** Creates settings for a broker with a single address, over plain TCP. */
-  public MqttLinkSetting(
-      LinkName name,
-      String host,
-      int port,
-      Optional<String> userName,
-      Optional<Path> passwordFile,
-      boolean swarm,
-      Profile profile) {
-    this(name, host, port, userName, passwordFile, swarm, profile, new Security.Plain());
-  }
-
-  /** Creates settings for a link that publishes JSON documents for other tools. */
-  public MqttLinkSetting(
-      LinkName name,
-      List<HostPort> brokers,
-      Optional<String> webSocketPath,
-      Security security,
-      Login login,
-      String topicPrefix,
-      Optional<Radio> radio,
-      Optional<Tariff> tariff) {
-    this(name, brokers, webSocketPath, security, login, topicPrefix, radio, tariff, true);
-  }
-
   public MqttLinkSetting {
     brokers = List.copyOf(brokers);
     if (brokers.isEmpty()
@@ -229,16 +165,6 @@ public record MqttLinkSetting(
     if (radio.isPresent() && tariff.isPresent()) {
       throw new IllegalArgumentException("a radio link cannot have a tariff");
     }
-  }
-
-  /** Returns the host of the first broker. Kept for compatibility with earlier releases. */
-  public String host() {
-    return brokers.get(0).host();
-  }
-
-  /** Returns the port of the first broker. Kept for compatibility with earlier releases. */
-  public int port() {
-    return brokers.get(0).port();
   }
 
   public Optional<String> userName() {
@@ -253,10 +179,6 @@ public record MqttLinkSetting(
     return login.swarm();
   }
 
-  public Profile profile() {
-    return radio.isPresent() ? Profile.RADIO : Profile.LAN;
-  }
-
   /** Whether the connection is encrypted. */
   public boolean tls() {
     return !(security instanceof Security.Plain);
@@ -269,13 +191,5 @@ public record MqttLinkSetting(
         + brokers.stream().map(HostPort::text).collect(Collectors.joining(","))
         + webSocketPath.orElse("")
         + (topicPrefix.isEmpty() ? "" : " below " + topicPrefix);
-  }
-
-  @Override
-  public <R> R fold(
-      Function<MqttLinkSetting, R> mqtt,
-      Function<DropLinkSetting, R> drop,
-      Function<HttpLinkSetting, R> http) {
-    return mqtt.apply(this);
   }
 }

@@ -29,23 +29,17 @@ public record NoticeSetting(
     boolean repairs) {
   /** The defaults: no destinations, and a silence threshold of ten minutes. */
   public static final NoticeSetting USUAL =
-      new NoticeSetting(List.of(), AlertsModule.SILENT_AFTER.byDefault(), Optional.empty(), false);
+      new NoticeSetting(
+          List.of(),
+          AlertsModule.SILENT_AFTER.byDefault(),
+          Optional.empty(),
+          false,
+          AlertsModule.SHUTDOWNS.byDefault(),
+          AlertsModule.RULES.byDefault(),
+          AlertsModule.REPAIRS.byDefault());
 
   public NoticeSetting {
     to = List.copyOf(to);
-  }
-
-  /** Uses the defaults for alerts about shutdowns, rules and repairs. */
-  public NoticeSetting(
-      List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
-    this(
-        to,
-        silentAfterMillis,
-        alive,
-        comesAndGoes,
-        AlertsModule.SHUTDOWNS.byDefault(),
-        AlertsModule.RULES.byDefault(),
-        AlertsModule.REPAIRS.byDefault());
   }
 
   /** Describes the settings without revealing secrets. */

@@ -12,10 +12,6 @@ import java.util.Optional;
  */
 public record ProxySetting(
     Optional<String> server, Optional<Path> passwordFile, Optional<String> exceptions) {
-  /** The default: all values come from the environment variables. */
-  public static final ProxySetting USUAL =
-      new ProxySetting(Optional.empty(), Optional.empty(), Optional.empty());
-
   /** The server value that disables the proxy, regardless of the environment. */
   public static final String NONE = "none";
 }

@@ -26,32 +26,6 @@ public record RemediationSetting(
     SharingSetting sharing) {
   public RemediationSetting {
     actions = List.copyOf(actions);
-    // A program compiled against an earlier release passes rules of the old type.
-    List<? extends io.echofield.swarmkit.core.health.Rule> given = rules;
-    rules = given.stream().map(Rule::of).toList();
-  }
-
-  /**
-   * Creates settings that accept no shared programs, and no orders except the scripts in the data
-   * folder.
-   */
-  public RemediationSetting(
-      RemedyMode mode,
-      List<Action> actions,
-      List<Rule> rules,
-      FromMembers fromMembers,
-      RepairSetting repairs) {
-    this(mode, actions, rules, fromMembers, repairs, OrderSetting.USUAL, SharingSetting.USUAL);
-  }
-
-  /** Returns a copy with the values that result from applying shared settings. */
-  public RemediationSetting with(
-      List<Action> allActions, List<Rule> allRules, RepairSetting repairs, SharingSetting shared) {
-    return new RemediationSetting(mode, allActions, allRules, fromMembers, repairs, orders, shared);
-  }
-
-  /** Creates settings that accept harmless actions from all members. */
-  public RemediationSetting(RemedyMode mode, List<Action> actions, List<Rule> rules) {
-    this(mode, actions, rules, FromMembers.HARMLESS, RepairSetting.USUAL);
+    rules = List.copyOf(rules);
   }
 }

@@ -27,18 +27,12 @@ public record RepairSetting(
   public static final String ALL = "all";
 
   public static final RepairSetting USUAL =
-      new RepairSetting(Healer.DEFAULT_VERIFY_MILLIS, new TreeMap<>(), List.of());
+      new RepairSetting(Healer.DEFAULT_VERIFY_MILLIS, new TreeMap<>(), List.of(), new TreeMap<>());
 
   public RepairSetting {
     limits = Collections.unmodifiableSortedMap(new TreeMap<>(limits));
     hold = List.copyOf(hold);
     modes = Collections.unmodifiableSortedMap(new TreeMap<>(modes));
-  }
-
-  /** Creates settings in which all rules use the node's remediation mode. */
-  public RepairSetting(
-      long verifyMillis, SortedMap<String, List<Allowance>> limits, List<Path> hold) {
-    this(verifyMillis, limits, hold, new TreeMap<>());
   }
 
   /** Returns the combined rate limit for the repairs of all rules. */

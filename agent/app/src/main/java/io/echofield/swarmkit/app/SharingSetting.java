@@ -21,16 +21,9 @@ public record SharingSetting(
   /** Name of the setting that allows shared configurations to run programs and delete files. */
   public static final String PROGRAMS = "accept.shared_programs";
 
-  public static final SharingSetting USUAL = new SharingSetting(false, List.of(), Optional.empty());
-
   public SharingSetting {
     keep = List.copyOf(keep);
     repairs = List.copyOf(repairs);
-  }
-
-  /** Creates settings that accept no shared scripts or repairs. */
-  public SharingSetting(boolean programs, List<String> keep, Optional<Settings> own) {
-    this(programs, keep, own, false, List.of());
   }
 
   /** Whether the local value of a key is protected from shared settings. */

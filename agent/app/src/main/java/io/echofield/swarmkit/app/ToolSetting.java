@@ -18,14 +18,6 @@ public record ToolSetting(
     Optional<String> homeAssistant,
     boolean taskEvents,
     boolean healthAlways) {
-  /** Leaves {@code healthAlways} off. Kept for compatibility with earlier releases. */
-  public ToolSetting(
-      Optional<HostPort> page,
-      boolean metrics,
-      Optional<String> homeAssistant,
-      boolean taskEvents) {
-    this(page, metrics, homeAssistant, taskEvents, false);
-  }
 
   /** Whether the dashboard listens on a non-loopback address and therefore needs TLS. */
   public boolean pageTls() {

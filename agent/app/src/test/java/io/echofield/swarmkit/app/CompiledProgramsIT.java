@@ -2,71 +2,81 @@ package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs that were compiled against earlier versions run with today's classes. Their sources are
- * beside them, in {@code src/test/resources/programs}.
+ * Programs that were compiled against the previous release run with today's classes. The README in
+ * {@code src/test/resources/programs} says how they were made.
  */
 @Needs.Time
 @Gate
 class CompiledProgramsIT {
+  private static final Path PROGRAMS =
+      Checkout.ROOT.resolve("agent/app/src/test/resources/programs");
+
   @TempDir Path folder;
 
   @Test
-  void aProgramThatMakesItsOwnSettingsRuns() throws Exception {
-    assertThat(outputOf("4e193fa"))
-        .isEqualTo(
-            """
-            node_id pump-1 from --node-id
-            disk 3000
-            broker in this process false
-            broker 192.0.2.7 port 1883
-            folder shared
-            clean-own-temp if disk_free_pct < 10 for 3 cycles
-            log-flow if flow_lpm > 40 for 1 cycles
-            round ended true
-            read-meter: north: 1207 m3
-            the rule ran true\
-            """);
+  void aProgramRunsATask() throws Exception {
+    assertThat(outputOf("examples", "HelloNode")).matches("task \\p{XDigit}{32} is done\n");
   }
 
   @Test
-  void aProgramWithAPluginRuns() throws Exception {
-    assertThat(outputOf("dfc1163a"))
-        .isEqualTo(
-            """
-            node_id pump-1 from --node-id
-            equal true
-            disk 3000
-            clean-own-temp if disk_free_pct < 10 for 3 cycles
-            round ended true
-            read-meter: north: 1207 m3\
-            """);
+  void aProgramListensToEvents() throws Exception {
+    assertThat(outputOf("examples", "Follow")).endsWith("notify is done\n");
   }
 
   @Test
-  void aProgramThatSetsItsAlertsAndListensRuns() throws Exception {
-    assertThat(outputOf("05d015c2")).isEqualTo("silent after 90\nevent about collect-diagnostics");
+  void aPluginAddsAnActionAndAReading() throws Exception {
+    assertThat(outputOf("examples", "ReadMeter"))
+        .contains("result: north: 1207 m3", "{name=flow_lpm, value=42.5, state=ok}");
   }
 
-  /** Runs the program that was compiled against this commit, with its own class path. */
-  private String outputOf(String commit) throws Exception {
-    Thread thread = Thread.currentThread();
-    ClassLoader usual = thread.getContextClassLoader();
-    URL[] classPath = {getClass().getResource("/programs/" + commit + "/")};
-    try (URLClassLoader loader = new URLClassLoader(classPath, usual)) {
-      thread.setContextClassLoader(loader);
-      return (String)
-          loader.loadClass("PumpNode").getMethod("run", Path.class).invoke(null, folder);
+  @Test
+  void aRuleUsesThePlugin() throws Exception {
+    Files.copy(PROGRAMS.resolve("examples/rules.yaml"), folder.resolve("rules.yaml"));
+    assertThat(outputOf("examples", "WatchFlow")).contains("fired: flow_lpm > 40 for 2 cycles");
+  }
+
+  @Test
+  void aPluginAddsALink() throws Exception {
+    assertThat(outputOf("link", "PipePlugin")).contains("a frame from pump-1\npipe is up\n");
+  }
+
+  /** Runs a program in its own JVM, because it keeps its data in the working folder. */
+  private String outputOf(String classes, String main) throws Exception {
+    Path output = folder.resolve("output");
+    Path errors = folder.resolve("errors");
+    ProcessBuilder java =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dlogback.configurationFile=" + PROGRAMS.resolve("examples/logback.xml"),
+                "-cp",
+                PROGRAMS.resolve(classes)
+                    + File.pathSeparator
+                    + System.getProperty("java.class.path"),
+                main)
+            .directory(folder.toFile())
+            .redirectOutput(output.toFile())
+            .redirectError(errors.toFile());
+    java.environment().put("HOME", folder.toString());
+    Process process = java.start();
+    try {
+      boolean succeeded = process.waitFor(60, TimeUnit.SECONDS) && process.exitValue() == 0;
+      assertThat(succeeded).as(Files.readString(errors)).isTrue();
+      return Files.readString(output);
     } finally {
-      thread.setContextClassLoader(usual);
+      process.destroyForcibly();
     }
   }
 }

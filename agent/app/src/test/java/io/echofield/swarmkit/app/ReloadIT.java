@@ -42,7 +42,7 @@ class ReloadIT {
   private final class RecordingBroker implements LocalBroker {
     @Override
     public BrokerEndpoints start(Consumer<BrokerState> listener) {
-      return new BrokerEndpoints("127.0.0.1", closedPort, 0);
+      return new BrokerEndpoints("127.0.0.1", closedPort, 0, Optional.empty());
     }
 
     @Override

@@ -51,7 +51,8 @@ class SettingsLoaderTest {
     assertThat(settings.topicRoot()).isEqualTo("swarm");
     assertThat(settings.cell()).isEqualTo("all");
     assertThat(settings.broker())
-        .isEqualTo(new BrokerSetting(false, "127.0.0.1", 0, Anonymous.HEALTH));
+        .isEqualTo(
+            new BrokerSetting(false, "127.0.0.1", 0, Anonymous.HEALTH, false, Optional.empty()));
     assertThat(settings.links()).isEmpty();
     assertThat(settings.healthIntervalMillis()).isEqualTo(30_000);
     assertThat(settings.checks()).isEqualTo(CheckSettings.DEFAULT);
@@ -105,7 +106,8 @@ class SettingsLoaderTest {
     assertThat(settings.labels()).isEqualTo(Map.of("site", "north", "role", "gateway"));
     assertThat(settings.topicRoot()).isEqualTo("fleet");
     assertThat(settings.cell()).isEqualTo("east");
-    assertThat(settings.broker()).isEqualTo(new BrokerSetting(true, "::1", 1883, Anonymous.NONE));
+    assertThat(settings.broker())
+        .isEqualTo(new BrokerSetting(true, "::1", 1883, Anonymous.NONE, false, Optional.empty()));
     assertThat(settings.links())
         .containsExactly(
             mqtt("mast", "mast-1", 1883, "r", machine.work.resolve("p"), false),
@@ -134,12 +136,15 @@ class SettingsLoaderTest {
       String name, String host, int port, String user, Path passwordFile, boolean swarm) {
     return new MqttLinkSetting(
         new LinkName(name),
-        host,
-        port,
-        Optional.ofNullable(user),
-        Optional.ofNullable(passwordFile),
-        swarm,
-        MqttLinkSetting.Profile.LAN);
+        List.of(new HostPort(host, port)),
+        Optional.empty(),
+        new MqttLinkSetting.Security.Plain(),
+        new MqttLinkSetting.Login(
+            Optional.ofNullable(user), Optional.ofNullable(passwordFile), swarm, Optional.empty()),
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        true);
   }
 
   @ParameterizedTest(name = "metered: {0}")
@@ -307,7 +312,7 @@ class SettingsLoaderTest {
   @Test
   void settingsForThePageMetricsAndHomeAssistantAreRead() {
     assertThat(machine.settings("").tools())
-        .isEqualTo(new ToolSetting(Optional.empty(), true, Optional.empty(), false));
+        .isEqualTo(new ToolSetting(Optional.empty(), true, Optional.empty(), false, false));
     String file =
         """
         http: {page: "0.0.0.0:8443", metrics: no}
@@ -318,7 +323,7 @@ class SettingsLoaderTest {
     assertThat(tools)
         .isEqualTo(
             new ToolSetting(
-                Optional.of(new HostPort("0.0.0.0", 8443)), false, Optional.of("ha"), true));
+                Optional.of(new HostPort("0.0.0.0", 8443)), false, Optional.of("ha"), true, false));
     assertThat(tools.pageTls()).isTrue();
     ToolSetting typed = machine.settings(NONE.with(Flag.HTTP_PAGE, "[::1]:8443")).tools();
     assertThat(typed.page()).contains(new HostPort("::1", 8443));
@@ -393,9 +398,10 @@ class SettingsLoaderTest {
   @Test
   void theBrokerOptionMayHaveAnAddress() {
     assertThat(machine.settings(NONE.with(Flag.BROKER, "")).broker())
-        .isEqualTo(new BrokerSetting(true, "127.0.0.1", 0, Anonymous.HEALTH));
+        .isEqualTo(
+            new BrokerSetting(true, "127.0.0.1", 0, Anonymous.HEALTH, false, Optional.empty()));
     assertThat(machine.settings(NONE.with(Flag.BROKER, "[::1]:1883")).broker())
-        .isEqualTo(new BrokerSetting(true, "::1", 1883, Anonymous.HEALTH));
+        .isEqualTo(new BrokerSetting(true, "::1", 1883, Anonymous.HEALTH, false, Optional.empty()));
   }
 
   @Test

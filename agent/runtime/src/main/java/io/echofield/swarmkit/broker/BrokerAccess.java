@@ -37,27 +37,6 @@ public record BrokerAccess(
   /** The name of the agent's own tool account. No user-created account can have it. */
   public static final String AGENT_ACCOUNT = "-agent";
 
-  /** Creates an access table without former members. */
-  public BrokerAccess(
-      Bytes accountKey,
-      SortedMap<NodeId, Bytes> members,
-      boolean open,
-      List<Invited> invited,
-      List<ToolAccount> tools) {
-    this(accountKey, members, open, invited, tools, List.of());
-  }
-
-  /** Creates an access table that awaits the roster if a closed swarm has no members. */
-  public BrokerAccess(
-      Bytes accountKey,
-      SortedMap<NodeId, Bytes> members,
-      boolean open,
-      List<Invited> invited,
-      List<ToolAccount> tools,
-      List<Removed> removed) {
-    this(accountKey, members, open, invited, tools, removed, !open && members.isEmpty());
-  }
-
   public BrokerAccess {
     removed = List.copyOf(removed);
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -70,7 +49,8 @@ public record BrokerAccess(
    * account key may log in.
    */
   public static BrokerAccess open(Bytes accountKey) {
-    return new BrokerAccess(accountKey, new TreeMap<>(), true, List.of(), List.of());
+    return new BrokerAccess(
+        accountKey, new TreeMap<>(), true, List.of(), List.of(), List.of(), false);
   }
 
   /** The name and public key of a former member. */

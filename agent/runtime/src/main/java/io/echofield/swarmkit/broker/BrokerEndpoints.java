@@ -10,8 +10,4 @@ import java.util.Optional;
  * @param pid process that runs the broker
  * @param tlsPort port of the TLS listener, if there is one
  */
-public record BrokerEndpoints(String host, int port, long pid, Optional<Integer> tlsPort) {
-  public BrokerEndpoints(String host, int port, long pid) {
-    this(host, port, pid, Optional.empty());
-  }
-}
+public record BrokerEndpoints(String host, int port, long pid, Optional<Integer> tlsPort) {}

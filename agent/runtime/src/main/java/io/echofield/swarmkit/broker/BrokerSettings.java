@@ -40,20 +40,6 @@ public record BrokerSettings(
     }
   }
 
-  /** Configures a plain listener on loopback for every node that knows the account key. */
-  public BrokerSettings(
-      String bind, int port, Path folder, String topicRoot, Anonymous anonymous, Bytes accountKey) {
-    this(
-        bind,
-        port,
-        folder,
-        topicRoot,
-        anonymous,
-        Optional.empty(),
-        false,
-        BrokerAccess.open(accountKey));
-  }
-
   /** Returns the secret from which node passwords on the plain listener are derived. */
   public Bytes accountKey() {
     return access.accountKey();

@@ -44,7 +44,7 @@ public record LinkStatus(
     AWAY
   }
 
-  /** Creates the status of a configured link. */
+  /** Creates the status of a configured link that measures neither wire bytes nor round trips. */
   public LinkStatus(
       LinkName name,
       String kind,
@@ -71,72 +71,8 @@ public record LinkStatus(
         receivedFrames,
         receivedBytes,
         refusedFrames,
-        false);
-  }
-
-  /** Creates the status of a link that does not count its bytes on the wire. */
-  public LinkStatus(
-      LinkName name,
-      String kind,
-      String address,
-      State state,
-      String reason,
-      String next,
-      long sinceWallMillis,
-      long sentFrames,
-      long sentBytes,
-      long receivedFrames,
-      long receivedBytes,
-      long refusedFrames,
-      boolean found) {
-    this(
-        name,
-        kind,
-        address,
-        state,
-        reason,
-        next,
-        sinceWallMillis,
-        sentFrames,
-        sentBytes,
-        receivedFrames,
-        receivedBytes,
-        refusedFrames,
-        found,
-        0);
-  }
-
-  /** Creates the status of a link that does not measure its round trip. */
-  public LinkStatus(
-      LinkName name,
-      String kind,
-      String address,
-      State state,
-      String reason,
-      String next,
-      long sinceWallMillis,
-      long sentFrames,
-      long sentBytes,
-      long receivedFrames,
-      long receivedBytes,
-      long refusedFrames,
-      boolean found,
-      long wireBytes) {
-    this(
-        name,
-        kind,
-        address,
-        state,
-        reason,
-        next,
-        sinceWallMillis,
-        sentFrames,
-        sentBytes,
-        receivedFrames,
-        receivedBytes,
-        refusedFrames,
-        found,
-        wireBytes,
+        false,
+        0,
         Optional.empty());
   }
 

@@ -175,7 +175,8 @@ class AccessPolicyTest {
     Bytes invitation = Bytes.ofHex("0badcafe");
     BrokerAccess.Invited over =
         new BrokerAccess.Invited(Optional.empty(), invitation, "this code was withdrawn");
-    BrokerAccess access = new BrokerAccess(KEY, new TreeMap<>(), false, List.of(over), List.of());
+    BrokerAccess access =
+        new BrokerAccess(KEY, new TreeMap<>(), false, List.of(over), List.of(), List.of(), true);
     policy.replaceTable(new AccessTable(access, List.of()));
     String password = BrokerAccounts.password(invitation, new NodeId("join-1"));
     assertThat(policy.admit(node("join-1", "join-1", password, null)))
@@ -193,14 +194,16 @@ class AccessPolicyTest {
     List<BrokerAccess.Removed> removed = List.of(new BrokerAccess.Removed(gone, KEY));
     AccessTable open =
         new AccessTable(
-            new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed), List.of());
+            new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed, true),
+            List.of());
     Account guest = open.authenticateNode(van, KEY, Origin.TLS).orElseThrow();
     assertThat(open.isValid(guest)).isTrue();
     assertThat(open.authenticateNode(van, KEY, Origin.PLAIN_LOOPBACK)).isEmpty();
     assertThat(open.authenticateNode(gone, KEY, Origin.TLS)).isEmpty();
 
     BrokerAccess known =
-        new BrokerAccess(KEY, new TreeMap<>(Map.of(van, KEY)), false, any, List.of());
+        new BrokerAccess(
+            KEY, new TreeMap<>(Map.of(van, KEY)), false, any, List.of(), List.of(), false);
     AccessTable later = new AccessTable(known, List.of());
     assertThat(later.isValid(guest)).as("it must log in as that member").isFalse();
     assertThat(later.authenticateNode(van, KEY, Origin.TLS)).isEmpty();
@@ -239,7 +242,8 @@ class AccessPolicyTest {
             false,
             List.of(),
             List.of(),
-            List.of(new BrokerAccess.Removed(van, key.publicKey())));
+            List.of(new BrokerAccess.Removed(van, key.publicKey())),
+            true);
     policy.replaceTable(new AccessTable(access, List.of(pin)));
     String password = MemberPassword.of(key, pin, van);
     assertThat(policy.admit(node("van-1", "van-1", password, null)))

@@ -94,7 +94,8 @@ class AccountChangeIT {
     try (Client before = member("van-1", "van-1")) {
       TreeMap<NodeId, Bytes> keys = new TreeMap<>(BrokerClients.members("base", "van-1").members());
       keys.put(new NodeId("van-1"), keys.get(new NodeId("base")));
-      broker.admit(new BrokerAccess(Swarm.KEY, keys, false, List.of(), List.of()));
+      broker.admit(
+          new BrokerAccess(Swarm.KEY, keys, false, List.of(), List.of(), List.of(), false));
       await().until(before::isLost);
     }
     refused(() -> member("van-1", "van-1"));
@@ -113,7 +114,9 @@ class AccountChangeIT {
               BrokerClients.members("base", "van-1").members(),
               false,
               List.of(),
-              List.of()));
+              List.of(),
+              List.of(),
+              false));
       assertThat(tls.publish("swarm/health/van-1", "x", false)).isZero();
       assertThat(plain.publish("swarm/health/base", "x", false)).isZero();
       refused(() -> Client.node(endpoints.port(), "base", "base~2", Optional.empty()));

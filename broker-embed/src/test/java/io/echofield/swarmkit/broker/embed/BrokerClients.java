@@ -44,11 +44,19 @@ final class BrokerClients {
     for (String node : nodes) {
       keys.put(new NodeId(node), signer(node).publicKey());
     }
-    return new BrokerAccess(Swarm.KEY, keys, false, List.of(), List.of());
+    return new BrokerAccess(
+        Swarm.KEY, keys, false, List.of(), List.of(), List.of(), keys.isEmpty());
   }
 
   static BrokerAccess with(BrokerAccess access, List<Invited> invited, List<ToolAccount> tools) {
-    return new BrokerAccess(access.accountKey(), access.members(), access.open(), invited, tools);
+    return new BrokerAccess(
+        access.accountKey(),
+        access.members(),
+        access.open(),
+        invited,
+        tools,
+        List.of(),
+        access.awaitsRoster());
   }
 
   static Invited invited(String node) {

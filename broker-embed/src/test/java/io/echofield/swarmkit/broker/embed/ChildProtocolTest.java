@@ -83,7 +83,7 @@ class ChildProtocolTest {
 
   @Test
   void readyLineCarriesTheEndpoints() {
-    readyLineCarries(new BrokerEndpoints("127.0.0.1", 1883, 77));
+    readyLineCarries(new BrokerEndpoints("127.0.0.1", 1883, 77, Optional.empty()));
     readyLineCarries(new BrokerEndpoints("127.0.0.1", 1883, 77, Optional.of(8883)));
   }
 

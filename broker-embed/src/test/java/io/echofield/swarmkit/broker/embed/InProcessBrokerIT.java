@@ -115,7 +115,15 @@ class InProcessBrokerIT {
   @Test
   void anyOtherAddressThanLoopbackIsRefused() {
     BrokerSettings open =
-        new BrokerSettings("0.0.0.0", 0, folder, "swarm", Anonymous.HEALTH, Swarm.KEY);
+        new BrokerSettings(
+            "0.0.0.0",
+            0,
+            folder,
+            "swarm",
+            Anonymous.HEALTH,
+            Optional.empty(),
+            false,
+            BrokerAccess.open(Swarm.KEY));
     assertThat(failureOf(open)).hasMessageContaining("loopback only");
     assertThat(folder).isEmptyDirectory();
   }
@@ -129,7 +137,15 @@ class InProcessBrokerIT {
   @Test
   void topicRootWithAWildcardIsRefused() {
     BrokerSettings wild =
-        new BrokerSettings("127.0.0.1", 0, folder, "#", Anonymous.HEALTH, Swarm.KEY);
+        new BrokerSettings(
+            "127.0.0.1",
+            0,
+            folder,
+            "#",
+            Anonymous.HEALTH,
+            Optional.empty(),
+            false,
+            BrokerAccess.open(Swarm.KEY));
     assertThat(failureOf(wild)).hasMessageContaining("topic root");
   }
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The swarm whose broker is tested. */
 final class Swarm {
@@ -24,7 +26,15 @@ final class Swarm {
   }
 
   static BrokerSettings settings(Path folder, int port, Anonymous anonymous) {
-    return new BrokerSettings("127.0.0.1", port, folder, "swarm", anonymous, KEY);
+    return new BrokerSettings(
+        "127.0.0.1",
+        port,
+        folder,
+        "swarm",
+        anonymous,
+        Optional.empty(),
+        false,
+        BrokerAccess.open(KEY));
   }
 
   static String password(String node) {

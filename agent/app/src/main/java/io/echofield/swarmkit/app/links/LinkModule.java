@@ -171,7 +171,12 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates a link that is not started yet. */
   public Link link(LinkSetting setting) {
-    return setting.fold(this::mqtt, this::dropLink, this::http, this::meshtastic);
+    return switch (setting) {
+      case MqttLinkSetting broker -> mqtt(broker);
+      case DropLinkSetting folder -> dropLink(folder);
+      case HttpLinkSetting hub -> http(hub);
+      case MeshtasticLinkSetting radio -> meshtastic(radio);
+    };
   }
 
   /**
@@ -188,17 +193,27 @@ public final class LinkModule extends AbstractModule {
    */
   public Link discoveredLink(LinkSetting setting, Bytes membership) {
     RecordingLink link =
-        setting.fold(
-            broker -> mqttVia(Proxies.NONE, broker),
-            this::dropLink,
-            hub -> http(hub, Proxies.NONE, hubLogin.withRosterEntry(membership)));
+        switch (setting) {
+          case MqttLinkSetting broker -> mqttVia(Proxies.NONE, broker);
+          case DropLinkSetting folder -> dropLink(folder);
+          case HttpLinkSetting hub -> http(hub, Proxies.NONE, hubLogin.withRosterEntry(membership));
+          case MeshtasticLinkSetting radio ->
+              throw new IllegalStateException("a radio cannot be discovered: " + radio.name());
+        };
     link.recorder.markDiscovered();
     return link;
   }
 
   /** Creates a link to an address that an operator shared; call {@link #forget} when it ends. */
   Link sharedLink(LinkSetting setting) {
-    RecordingLink link = setting.fold(this::mqtt, this::dropLink, this::http);
+    RecordingLink link =
+        switch (setting) {
+          case MqttLinkSetting broker -> mqtt(broker);
+          case DropLinkSetting folder -> dropLink(folder);
+          case HttpLinkSetting hub -> http(hub);
+          case MeshtasticLinkSetting radio ->
+              throw new IllegalStateException("a radio cannot be shared: " + radio.name());
+        };
     link.recorder.markDiscovered();
     return link;
   }

@@ -2,7 +2,11 @@ package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.DropLinkSetting;
+import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
@@ -201,12 +205,11 @@ final class SpareLinks {
   }
 
   static Optional<String> pinOf(LinkSetting link) {
-    return link.<Optional<Bytes>>fold(
-            mqtt -> LinkModule.pin(mqtt.security()),
-            drop -> Optional.empty(),
-            http -> LinkModule.pin(http.security()),
-            radio -> Optional.empty())
-        .map(Bytes::base64Url);
+    return switch (link) {
+      case MqttLinkSetting mqtt -> LinkModule.pin(mqtt.security()).map(Bytes::base64Url);
+      case HttpLinkSetting http -> LinkModule.pin(http.security()).map(Bytes::base64Url);
+      case DropLinkSetting _, MeshtasticLinkSetting _ -> Optional.empty();
+    };
   }
 
   private Optional<LinkSetting> firstMeteredLink() {

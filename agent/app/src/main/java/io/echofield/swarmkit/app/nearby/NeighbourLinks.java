@@ -161,7 +161,8 @@ final class NeighbourLinks {
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                pinned);
+                pinned,
+                Optional.empty());
     LOG.info("link={} found={}", call.link(), setting.address());
     driver.addLink(links.discoveredLink(setting, driver.query(Membership::of).join()));
   }

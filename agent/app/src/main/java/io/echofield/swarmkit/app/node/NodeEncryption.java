@@ -2,7 +2,11 @@ package io.echofield.swarmkit.app.node;
 
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.DropLinkSetting;
+import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -66,19 +70,15 @@ final class NodeEncryption implements EncryptionSwitch {
               .anyMatch(one -> one.name().equals(name) && one.status().kind().equals("mqtt"));
       return isBroker ? brokerDocuments(health, settings) : List.of();
     }
-    return link.get()
-        .fold(
-            mqtt -> {
-              if (mqtt.radio().isPresent()) {
-                return List.of();
-              }
-              return mqtt.documents()
-                  ? brokerDocuments(health, settings)
-                  : List.of("that a node has lost its connection");
-            },
-            folder -> List.of(health + "health.json"),
-            http -> List.of(),
-            radio -> List.of());
+    return switch (link.get()) {
+      case MqttLinkSetting mqtt when mqtt.radio().isPresent() -> List.of();
+      case MqttLinkSetting mqtt ->
+          mqtt.documents()
+              ? brokerDocuments(health, settings)
+              : List.of("that a node has lost its connection");
+      case DropLinkSetting _ -> List.of(health + "health.json");
+      case HttpLinkSetting _, MeshtasticLinkSetting _ -> List.of();
+    };
   }
 
   private static List<String> brokerDocuments(String health, Settings settings) {

@@ -1,9 +1,13 @@
 package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.BrokerSetting;
+import io.echofield.swarmkit.app.DropLinkSetting;
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.HubSetting;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Surroundings;
@@ -159,17 +163,19 @@ final class NetworkResolver {
   }
 
   private static String describeTarget(LinkSetting link) {
-    return link.fold(
-        mqtt ->
-            mqtt.address()
-                + mqtt.userName().map(user -> " user " + user).orElse("")
-                + mqtt.passwordFile().map(password -> " password in " + password).orElse("")
-                + (mqtt.swarm() ? " swarm's account" : ""),
-        LinkSetting::address,
-        http ->
-            http.address()
-                + http.userName().map(user -> " user " + user).orElse("")
-                + http.passwordFile().map(password -> " password in " + password).orElse(""),
-        radio -> radio.address() + radio.channel().map(name -> " channel " + name).orElse(""));
+    return switch (link) {
+      case MqttLinkSetting mqtt ->
+          mqtt.address()
+              + mqtt.userName().map(user -> " user " + user).orElse("")
+              + mqtt.passwordFile().map(password -> " password in " + password).orElse("")
+              + (mqtt.swarm() ? " swarm's account" : "");
+      case DropLinkSetting folder -> folder.address();
+      case HttpLinkSetting http ->
+          http.address()
+              + http.userName().map(user -> " user " + user).orElse("")
+              + http.passwordFile().map(password -> " password in " + password).orElse("");
+      case MeshtasticLinkSetting radio ->
+          radio.address() + radio.channel().map(name -> " channel " + name).orElse("");
+    };
   }
 }

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.remedy.Action;
@@ -34,11 +35,8 @@ final class RemediationResolver {
   static final Rule DEFAULT_RULE =
       new Rule(
           ActionCatalog.CLEAN_OWN_TEMP,
-          "disk_free_pct",
-          Comparison.LESS,
-          10_000,
-          Hold.USUAL.cycles(),
-          new ActionName(ActionCatalog.CLEAN_OWN_TEMP));
+          List.of(new Term("disk_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
+          List.of(new ActionName(ActionCatalog.CLEAN_OWN_TEMP)));
 
   private final SettingChoices choices;
 

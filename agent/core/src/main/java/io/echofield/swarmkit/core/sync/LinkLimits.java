@@ -65,36 +65,29 @@ public record LinkLimits(
 
   /** Creates the limits of a link of the kind {@link Medium#LAN}. */
   public LinkLimits(int frameBytesMax, boolean retained, int burstBytes) {
-    this(frameBytesMax, retained, burstBytes, Medium.LAN, 0, true);
+    this(
+        frameBytesMax,
+        retained,
+        burstBytes,
+        Medium.LAN,
+        0,
+        true,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Creates the limits of a link that carries no feed. */
   public LinkLimits(
       int frameBytesMax, boolean retained, int burstBytes, Medium medium, int bytesPerSecond) {
-    this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, false);
-  }
-
-  /** Creates the limits of a link whose usage is measured in bytes rather than airtime. */
-  public LinkLimits(
-      int frameBytesMax,
-      boolean retained,
-      int burstBytes,
-      Medium medium,
-      int bytesPerSecond,
-      boolean feeds) {
-    this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, feeds, Optional.empty());
-  }
-
-  /** Creates the limits of a link that is not on a slow line. */
-  public LinkLimits(
-      int frameBytesMax,
-      boolean retained,
-      int burstBytes,
-      Medium medium,
-      int bytesPerSecond,
-      boolean feeds,
-      Optional<AirShare> air) {
-    this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, feeds, air, Optional.empty());
+    this(
+        frameBytesMax,
+        retained,
+        burstBytes,
+        medium,
+        bytesPerSecond,
+        false,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public LinkLimits {
@@ -122,7 +115,14 @@ public record LinkLimits(
   public static LinkLimits radio(int frameBytesMax, AirShare air) {
     int burstBytes = AIR_BURST_FRAMES * frameBytesMax;
     return new LinkLimits(
-        frameBytesMax, false, burstBytes, Medium.RADIO, 0, false, Optional.of(air));
+        frameBytesMax,
+        false,
+        burstBytes,
+        Medium.RADIO,
+        0,
+        false,
+        Optional.of(air),
+        Optional.empty());
   }
 
   /** Returns a copy of these limits for a metered link. */

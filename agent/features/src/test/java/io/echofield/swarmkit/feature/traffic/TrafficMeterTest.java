@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TrafficMeterTest {
@@ -50,7 +51,21 @@ class TrafficMeterTest {
 
   private static LinkStatus status(long wireBytes) {
     return new LinkStatus(
-        LTE, "mqtt", "", LinkStatus.State.UP, "", "", 0, 0, 0, 0, 0, 0, false, wireBytes);
+        LTE,
+        "mqtt",
+        "",
+        LinkStatus.State.UP,
+        "",
+        "",
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        false,
+        wireBytes,
+        Optional.empty());
   }
 
   /** Sets the clock, which the node notices at its next look. */
@@ -271,7 +286,8 @@ class TrafficMeterTest {
             0,
             0,
             true,
-            4 * MEGABYTE);
+            4 * MEGABYTE,
+            Optional.empty());
     accounts.count(now(), List.of(shared));
     assertThat(use().remainingBytes()).hasValue(6 * MEGABYTE);
   }

@@ -20,21 +20,12 @@ public record CheckSettings(
     Optional<List<String>> readings) {
   /** The settings that apply if nothing is configured. */
   public static final CheckSettings DEFAULT =
-      new CheckSettings(HostThresholds.DEFAULT, List.of(), List.of(), 30_000);
+      new CheckSettings(HostThresholds.DEFAULT, List.of(), List.of(), 30_000, Optional.empty());
 
   public CheckSettings {
     ignoredSensors = List.copyOf(ignoredSensors);
     named = List.copyOf(named);
     readings = readings.map(List::copyOf);
-  }
-
-  /** Creates settings without {@code health.readings}. */
-  public CheckSettings(
-      HostThresholds thresholds,
-      List<String> ignoredSensors,
-      List<NamedCheck> named,
-      long cycleMillis) {
-    this(thresholds, ignoredSensors, named, cycleMillis, Optional.empty());
   }
 
   /**

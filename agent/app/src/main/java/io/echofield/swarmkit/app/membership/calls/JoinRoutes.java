@@ -298,7 +298,8 @@ final class JoinRoutes {
             Optional.empty(),
             !preferredLinks.isEmpty() || firstMeteredLink().isPresent()
                 ? Optional.of(Tariff.OPEN)
-                : Optional.empty());
+                : Optional.empty(),
+            true);
     Link link = inviterLinkFactory.apply(setting);
     add(name, setting, link);
     uriToStoreByLink.put(name, setting.address());

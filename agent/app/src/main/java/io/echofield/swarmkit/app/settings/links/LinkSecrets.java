@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.app.settings.links;
 
+import io.echofield.swarmkit.app.DropLinkSetting;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import java.nio.file.Path;
@@ -13,20 +15,20 @@ public final class LinkSecrets {
   private LinkSecrets() {}
 
   public static Optional<Path> passwordFile(LinkSetting link) {
-    return link.fold(
-        MqttLinkSetting::passwordFile,
-        drop -> Optional.empty(),
-        HttpLinkSetting::passwordFile,
-        radio -> Optional.empty());
+    return switch (link) {
+      case MqttLinkSetting mqtt -> mqtt.passwordFile();
+      case HttpLinkSetting http -> http.passwordFile();
+      case DropLinkSetting _, MeshtasticLinkSetting _ -> Optional.empty();
+    };
   }
 
   /** Returns a link's TLS client settings, such as its certificate and key. */
   public static Client client(LinkSetting link) {
-    return link.fold(
-        mqtt -> mqtt.security().client(),
-        drop -> Client.NOTHING,
-        http -> http.security().client(),
-        radio -> Client.NOTHING);
+    return switch (link) {
+      case MqttLinkSetting mqtt -> mqtt.security().client();
+      case HttpLinkSetting http -> http.security().client();
+      case DropLinkSetting _, MeshtasticLinkSetting _ -> Client.NOTHING;
+    };
   }
 
   /**

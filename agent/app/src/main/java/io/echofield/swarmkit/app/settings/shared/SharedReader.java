@@ -96,7 +96,7 @@ public final class SharedReader {
       return Map.of(
           "rules",
               rules().stream()
-                  .map(one -> one.value().name() + " (" + one.value().reading() + ")")
+                  .map(one -> one.value().name() + " (" + one.value().trouble().reading() + ")")
                   .toList(),
           "checks",
               Stream.concat(checks().stream().map(one -> one.value().name()), limits).toList(),

@@ -2,7 +2,9 @@ package io.echofield.swarmkit.core.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -184,7 +186,11 @@ class ReadOnlyTest {
     VirtualSwarm ruled = VirtualSwarm.closed(4);
     VirtualNode node = ruled.node(ruled.cell("lan"));
     node.rules =
-        List.of(new Rule("busy", "load1", Comparison.GREATER, 100, 3, new ActionName("noop")));
+        List.of(
+            new Rule(
+                "busy",
+                List.of(new Term("load1", Comparison.GREATER, 100, Hold.cycles(3))),
+                List.of(new ActionName("noop"))));
     node.start();
     node.diskFull = true;
     assertThat(node.add(node, "noop")).isEmpty();

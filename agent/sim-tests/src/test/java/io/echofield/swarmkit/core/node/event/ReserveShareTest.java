@@ -2,7 +2,9 @@ package io.echofield.swarmkit.core.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -50,11 +52,8 @@ class ReserveShareTest {
         List.of(
             new Rule(
                 "a-rule-with-a-name-of-some-length",
-                "load1",
-                Comparison.GREATER,
-                100,
-                1,
-                new ActionName("noop")));
+                List.of(new Term("load1", Comparison.GREATER, 100, Hold.cycles(1))),
+                List.of(new ActionName("noop"))));
     van.machine =
         new VirtualMachine() {
           @Override
