@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.HubAccessControl.MemberSets;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.broker.UnknownLogins;
@@ -58,12 +59,7 @@ public final class HubHost implements AutoCloseable {
    */
   public HubHost(Settings settings, Identity identity, Invitations invitations, NodeDriver driver)
       throws AgentException {
-    if (settings.hub().tls() && identity.closedSwarm().isEmpty()) {
-      throw new AgentException(
-          Exit.CONFIG,
-          "in an open swarm the hub can only listen on loopback, since anyone could connect",
-          "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
-    }
+    requireClosedSwarmForTls(settings, identity.closedSwarm());
     NodeFolders folders = new NodeFolders(settings.dataDir());
     this.driver = driver;
     this.certificate =
@@ -92,6 +88,17 @@ public final class HubHost implements AutoCloseable {
                     key -> () -> Tls.serverWithAllKeys(key.keyStore(), key.password()))),
             identity.signer().author(),
             accessControl);
+  }
+
+  /** Rejects a TLS hub in an open swarm, which has no member keys to authenticate nodes with. */
+  public static void requireClosedSwarmForTls(Settings settings, Optional<ClosedSwarm> swarm)
+      throws AgentException {
+    if (settings.hub().tls() && swarm.isEmpty()) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "in an open swarm the hub can only listen on loopback, since anyone could connect",
+          "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
+    }
   }
 
   /** Starts to listen in the background. */

@@ -46,18 +46,7 @@ public record Identity(
           closedSwarm
               .map(ClosedSwarm::credentials)
               .orElseGet(() -> SwarmCredentials.open(topicRoot));
-      if (!swarm.name().equals(topicRoot)) {
-        throw new AgentException(
-            Exit.CONFIG,
-            "the configuration specifies swarm \""
-                + topicRoot
-                + "\" but the keys in "
-                + keys
-                + " belong to swarm \""
-                + swarm.name()
-                + "\"",
-            "use --swarm " + swarm.name() + ", or set topic_root: " + swarm.name());
-      }
+      requireSwarm(swarm, topicRoot, keys);
       SwarmHash hash = new SwarmHash(swarm.swarmId());
       EntryCodec codec = new EntryWire(hash);
       int version = closedSwarm.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION);
@@ -69,6 +58,23 @@ public record Identity(
       return new Identity(signer, swarm, closedSwarm, hash, current, RosterFile.load(keys, codec));
     } catch (KeyException e) {
       throw RefusalMapper.toAgentException(e);
+    }
+  }
+
+  /** Rejects a {@code topic_root} that names another swarm than the keys in this folder. */
+  public static void requireSwarm(SwarmCredentials swarm, String topicRoot, Path keys)
+      throws AgentException {
+    if (!swarm.name().equals(topicRoot)) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "the configuration specifies swarm \""
+              + topicRoot
+              + "\" but the keys in "
+              + keys
+              + " belong to swarm \""
+              + swarm.name()
+              + "\"",
+          "use --swarm " + swarm.name() + ", or set topic_root: " + swarm.name());
     }
   }
 

@@ -261,7 +261,7 @@ public final class AgentNode implements AutoCloseable {
       closers.add(TaskEventPublisher.start(driver, links.alerts()::publishTaskEvent)::close);
     }
     if (settings.broker().enabled()) {
-      requireClosedSwarmForTls(settings, identity);
+      StartCheck.requireClosedSwarmForTls(settings, identity.closedSwarm());
       brokerClients.add(machineBrokers.embeddedClient());
       broker =
           Optional.of(
@@ -325,19 +325,6 @@ public final class AgentNode implements AutoCloseable {
    */
   public List<SharedText> sharedTexts() {
     return sharedTexts;
-  }
-
-  /**
-   * Rejects a TLS broker in an open swarm, which has no member keys to authenticate clients with.
-   */
-  private static void requireClosedSwarmForTls(Settings settings, Identity identity)
-      throws AgentException {
-    if (settings.broker().tls().isPresent() && identity.closedSwarm().isEmpty()) {
-      throw new AgentException(
-          Exit.CONFIG,
-          "the broker of an open swarm listens on loopback only, since anybody could log in",
-          "close the swarm: echofield swarm create NAME; or pass --insecure");
-    }
   }
 
   /**

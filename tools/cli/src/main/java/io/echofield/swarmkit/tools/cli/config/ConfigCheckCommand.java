@@ -9,8 +9,7 @@ import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
-import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.membership.LostKeys;
+import io.echofield.swarmkit.app.node.StartCheck;
 import io.echofield.swarmkit.app.plugins.MissingLibraries;
 import io.echofield.swarmkit.app.settings.explain.AlertSentences;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
@@ -21,7 +20,6 @@ import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
-import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
@@ -50,7 +48,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -133,10 +130,8 @@ public final class ConfigCheckCommand extends Subcommand {
           String.join("; ", missing),
           "copy the library's jars beside the plugin, or rebuild the plugin for this version");
     }
-    NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
     try {
-      LostKeys.requireKeys(
-          folder, Optional.of(StoredSettings.read(folder).applyTo(loaded.settings()).nodeId()));
+      StartCheck.require(loaded.settings());
     } catch (AgentException e) {
       throw new Failure(Exit.CONFIG, e.getMessage(), e.next(), e);
     }
