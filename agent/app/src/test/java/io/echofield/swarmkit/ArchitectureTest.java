@@ -89,7 +89,7 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
     "notice.host, org.eclipse.angus..",
     "app feature, com.google.inject..",
     "app feature, jakarta.inject..",
-    "app, org.snakeyaml.."
+    "app machine, org.snakeyaml.."
   })
   void eachLibraryIsUsedByItsPackagesOnly(String rooms, String library) {
     check(
@@ -178,7 +178,13 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
             .resideInAPackage(ROOT + "." + port)
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage(ROOT + "." + port, CORE, "java..", "javax.crypto..", ANNOTATIONS));
+            .resideInAnyPackage(
+                ROOT + "." + port,
+                CORE,
+                "java..",
+                "javax.crypto..",
+                ANNOTATIONS,
+                "org.snakeyaml.engine.v2.api")); // for FileText; another rule keeps it in machine
   }
 
   @Test

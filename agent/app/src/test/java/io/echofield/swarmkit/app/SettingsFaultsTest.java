@@ -695,7 +695,7 @@ class SettingsFaultsTest {
     byte[] latin = "labels: {site: Köln}".getBytes(StandardCharsets.ISO_8859_1);
     Files.write(machine.work.resolve("echo_config.yaml"), latin);
     assertThat(machine.faults(AgentFlags.none()))
-        .containsExactly("echo_config.yaml:1:17: not valid UTF-8; save the file as UTF-8");
+        .containsExactly("echo_config.yaml:1:17: not valid UTF-8; save it as UTF-8");
   }
 
   @Test

@@ -46,8 +46,7 @@ class WrittenFilesTest {
     NOTEPAD(UTF_8, "\uFEFF", "\r\n"),
     OLD_MAC(UTF_8, "", "\r"),
     POWERSHELL(UTF_16LE, "\uFEFF", "\r\n"),
-    BIG_ENDIAN(UTF_16BE, "\uFEFF", "\n"),
-    WITHOUT_MARK(UTF_16LE, "", "\r\n");
+    BIG_ENDIAN(UTF_16BE, "\uFEFF", "\n");
 
     private final String charset;
     private final String mark;
@@ -89,8 +88,6 @@ class WrittenFilesTest {
   void certificatesAreRead(Editor editor) throws Exception {
     String pem = BrokerCertificate.loadOrCreate(folder.resolve("keys")).authorityPem() + "\n";
     assertThat(certificates(editor.save(folder.resolve("ca.pem"), pem, pem))).isEqualTo(2);
-    assertThat(certificates(Files.writeString(folder.resolve("old"), "Köln\n" + pem, ISO_8859_1)))
-        .isEqualTo(1);
   }
 
   private static int certificates(Path file) {
@@ -114,7 +111,7 @@ class WrittenFilesTest {
   }
 
   @Test
-  void anOlderCodePageIsReportedWhereItMatters() throws IOException {
+  void anOlderCodePageIsRefusedByName() throws IOException {
     SettingsFixture machine = new SettingsFixture(folder);
     Path to = machine.work.resolve("to");
     Files.writeString(to, "# Köln\nntfy://h/t\nntfy://me:grün@h/t\n", ISO_8859_1);
@@ -123,11 +120,23 @@ class WrittenFilesTest {
         .filteredOn(line -> line.contains(to + ":"))
         .singleElement()
         .asString()
-        .endsWith(to + ":3: not text; save the file as UTF-8");
+        .endsWith(to + ":1: not valid UTF-8; save it as UTF-8");
+
+    String reason = PemFile.certificates(to).fold(_ -> "", why -> why);
+    assertThat(reason).startsWith(to + ":1: not valid UTF-8; save it as UTF-8");
+
+    NodeFolders folders = new NodeFolders(folder);
+    Files.writeString(folders.storedSettings(), "node_id: van-2\n# Köln\n", ISO_8859_1);
+    assertThatThrownBy(() -> StoredSettings.read(folders))
+        .hasMessageContaining(folders.storedSettings() + ":2: not valid UTF-8; save it as UTF-8");
+
+    Files.writeString(folder.resolve("STOP"), "reason Köln\nuntil 2000-01-01T00:00Z", ISO_8859_1);
+    assertThat(new Pauses(folder).nodePause())
+        .contains(new Pause(Optional.empty(), "STOP:1: not valid UTF-8; save it as UTF-8"));
 
     Path password = Files.writeString(folder.resolve("pw"), "grün", ISO_8859_1);
     assertThatThrownBy(() -> PasswordFile.read(password))
-        .hasMessageContainingAll(password.toString(), "save the file as UTF-8");
+        .hasMessageContainingAll(password.toString(), "save it as UTF-8");
     machine.file("links: [{mqtt: \"mqtt://me@hq\", password_file: \"%s\"}]".formatted(password));
     assertThat(machine.loaded(AgentFlags.none()).obstacles())
         .anyMatch(line -> line.contains(password + ": not valid UTF-8"));

@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.KeyPin;
 import io.echofield.swarmkit.link.tls.ServerKey;
 import io.echofield.swarmkit.link.tls.ServerKeys;
-import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -83,8 +82,7 @@ public final class BrokerCertificate {
     Path store = keysFolder.toAbsolutePath().resolve(STORE_NAME);
     Path passwordFile = store.resolveSibling(PASSWORD_NAME);
     Optional<String> password =
-        PrivateFiles.read(passwordFile, FILE_BYTES_MAX)
-            .map(content -> FileText.decodeLenient(content.toArray()).strip());
+        PrivateFiles.readText(passwordFile, FILE_BYTES_MAX).map(String::strip);
     Optional<Bytes> stored = PrivateFiles.read(store, FILE_BYTES_MAX);
     try {
       if (stored.isPresent()) {

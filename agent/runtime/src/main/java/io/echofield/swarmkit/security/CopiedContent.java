@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.machine.FileText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -39,17 +41,28 @@ public enum CopiedContent {
     if (end == 0) {
       return this != DECISION;
     } else if (Arrays.mismatch(found, copy) == end) {
-      String kept = FileText.decodeLenient(found);
-      String whole = FileText.decodeLenient(copy);
+      String kept = characters(found);
+      String whole = characters(copy);
       boolean lostLastLine = whole.endsWith(LAST_LINE) && end < copy.length - LAST_LINE.length();
       return this == KEY || lostLastLine || !(kept.endsWith("\n") || whole.startsWith(kept + "\n"));
     }
     return !isBinary(copy) && (isBinary(found) || hasOverwrittenSector(found, copy));
   }
 
-  /** Text may be UTF-16, and its comments may be in any code page. */
+  /**
+   * Returns the text, or else one character for each byte. An edit that was saved in another code
+   * page is no damage: it must stay, so that the reader of the file can refuse it.
+   */
+  private static String characters(byte[] content) {
+    try {
+      return FileText.read(content);
+    } catch (IOException e) {
+      return new String(content, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+    }
+  }
+
   private static boolean isBinary(byte[] content) {
-    String text = FileText.decodeLenient(content);
+    String text = characters(content);
     long controls = text.chars().filter(c -> c < ' ' && "\t\n\033".indexOf(c) < 0).count();
     return text.contains("\0")
         || controls >= JUNK_CONTROLS_MIN

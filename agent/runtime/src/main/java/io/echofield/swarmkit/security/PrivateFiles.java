@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
@@ -60,6 +61,18 @@ public final class PrivateFiles {
       return Optional.of(Bytes.copyOf(Files.readAllBytes(file)));
     } catch (IOException e) {
       throw new KeyException("cannot read " + file + ": " + describe(e), e);
+    }
+  }
+
+  /** Like {@link #read}, for a text that a person may have edited or restored. */
+  public static Optional<String> readText(Path file, int bytesMax) throws KeyException {
+    Optional<Bytes> content = read(file, bytesMax);
+    try {
+      return content.isEmpty()
+          ? Optional.empty()
+          : Optional.of(FileText.read(content.get().toArray()));
+    } catch (IOException e) {
+      throw new KeyException(file + ": damaged: " + e.getMessage(), e);
     }
   }
 

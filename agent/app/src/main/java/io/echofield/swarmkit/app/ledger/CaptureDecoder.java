@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.link.drop.FrameFile;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.BundleHead;
 import io.echofield.swarmkit.wire.BundleReader;
@@ -18,7 +19,6 @@ import io.echofield.swarmkit.wire.WireText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -89,12 +89,18 @@ public final class CaptureDecoder {
           .flatMap(Optional::stream)
           .findFirst();
     }
-    String hex = new String(bytes, StandardCharsets.ISO_8859_1).strip();
-    return decodeFrame(
-        hex.length() % 2 == 0 && hex.matches("\\p{XDigit}+")
-            ? Bytes.ofHex(hex.toLowerCase(Locale.ROOT))
-            : Bytes.copyOf(bytes),
-        out);
+    return decodeFrame(parseHex(bytes).orElseGet(() -> Bytes.copyOf(bytes)), out);
+  }
+
+  /** Returns the bytes that a file spells in hexadecimal; empty if it holds something else. */
+  private static Optional<Bytes> parseHex(byte[] content) throws IOException {
+    try {
+      return Optional.of(FileText.read(content).strip())
+          .filter(hex -> hex.length() % 2 == 0 && hex.matches("\\p{XDigit}+"))
+          .map(hex -> Bytes.ofHex(hex.toLowerCase(Locale.ROOT)));
+    } catch (FileText.NoTextException e) {
+      return Optional.empty();
+    }
   }
 
   private Optional<String> decodeFrame(Bytes frame, Consumer<String> out) {

@@ -146,7 +146,7 @@ public final class Plugins {
 
   private static List<String> providerNames(URL providers) throws IOException {
     try (InputStream in = providers.openStream()) {
-      return FileText.decodeLenient(in.readAllBytes())
+      return FileText.read(in.readAllBytes())
           .lines()
           .map(line -> line.replaceFirst("#.*", "").strip())
           .filter(line -> !line.isEmpty())

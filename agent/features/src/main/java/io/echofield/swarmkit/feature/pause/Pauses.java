@@ -118,7 +118,10 @@ public final class Pauses {
 
   private static Optional<Pause> parse(Path file) {
     try {
-      return Optional.of(Pause.parse(FileText.readLenient(file, FILE_BYTES_MAX)));
+      return Optional.of(Pause.parse(FileText.read(file, FILE_BYTES_MAX)));
+    } catch (FileText.NoTextException e) {
+      // Its end cannot be read, so the pause is indefinite, and says why.
+      return Optional.of(new Pause(Optional.empty(), e.describe(file.getFileName())));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
@@ -152,9 +155,15 @@ public final class Pauses {
    */
   boolean isLocal(Optional<String> check) throws IOException {
     Path file = file(check);
-    return read(file).isPresent()
-        && !(Files.isReadable(file)
-            && FileText.readLenient(file, FILE_BYTES_MAX).startsWith(REQUESTED_MARKER));
+    return read(file).isPresent() && !(Files.isReadable(file) && wasRequested(file));
+  }
+
+  private static boolean wasRequested(Path file) throws IOException {
+    try {
+      return FileText.read(file, FILE_BYTES_MAX).startsWith(REQUESTED_MARKER);
+    } catch (FileText.NoTextException e) {
+      return e.precedingLines().startsWith(REQUESTED_MARKER);
+    }
   }
 
   private static void write(Path file, String content) throws IOException {

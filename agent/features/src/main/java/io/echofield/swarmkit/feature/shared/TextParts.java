@@ -74,7 +74,7 @@ final class TextParts {
         return new Decoded.Rejected<>("the text has more than " + bytesMax + " bytes");
       }
       return new Decoded.Accepted<>(
-          isFile ? FileText.decode(bytes) : new String(bytes, StandardCharsets.UTF_8));
+          isFile ? FileText.readVerbatim(bytes) : new String(bytes, StandardCharsets.UTF_8));
     } catch (IOException | IllegalArgumentException e) {
       return new Decoded.Rejected<>("the text is damaged");
     }

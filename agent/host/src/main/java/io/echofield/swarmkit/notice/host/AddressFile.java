@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.notice.host;
 
+import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.notice.Destination;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,17 +26,7 @@ public final class AddressFile {
    *
    * @param line the line number, starting at 1
    */
-  public record Line(int line, String text) {
-    /**
-     * Returns an error if the line is not valid text, for example because it was saved in a legacy
-     * code page.
-     */
-    public Optional<String> encodingError(Path file) {
-      return text.indexOf(FileText.UNREADABLE) < 0 && text.indexOf('\0') < 0
-          ? Optional.empty()
-          : Optional.of(file + ":" + line + ": not text; save the file as UTF-8");
-    }
-  }
+  public record Line(int line, String text) {}
 
   /** Returns the error message for a file that {@link #read} rejected as too large. */
   public static String tooLargeMessage(Path file) {
@@ -46,10 +36,11 @@ public final class AddressFile {
   /**
    * Returns the addresses in order.
    *
-   * @throws IOException if the file cannot be read, or is too long
+   * @throws IOException if the file cannot be read, is not text, or is too long
    */
   public static List<Line> read(Path file) throws IOException {
-    String text = FileText.readLenient(file, BYTES_MAX);
+    // Pasted addresses and joined files bring invisible characters.
+    String text = PastedText.withPlainSpaces(FileText.read(file, BYTES_MAX));
     List<Line> found = new ArrayList<>();
     Iterator<String> lines = text.lines().map(String::strip).iterator();
     for (int number = 1; lines.hasNext(); number++) {
@@ -88,6 +79,8 @@ public final class AddressFile {
     List<Line> lines;
     try {
       lines = read(file);
+    } catch (FileText.NoTextException e) {
+      throw new IOException(e.describe(file), e);
     } catch (FileText.TooLongException e) {
       throw new IOException(tooLargeMessage(file), e);
     } catch (IOException e) {
@@ -96,12 +89,7 @@ public final class AddressFile {
     if (lines.size() < number) {
       throw new IOException(file + " has no " + (number == 1 ? "address" : "address " + number));
     }
-    Line line = lines.get(number - 1);
-    Optional<String> fault = line.encodingError(file);
-    if (fault.isPresent()) {
-      throw new IOException(fault.get());
-    }
-    return line.text();
+    return lines.get(number - 1).text();
   }
 
   private static Matcher matchReference(String address) {

@@ -2,16 +2,15 @@ package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoding;
-import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ScriptHead;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RiskClass;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,16 +182,14 @@ public record ScriptFolder(Path path) {
     return (Integer) Files.getAttribute(file, "unix:mode");
   }
 
-  private static String readPrefix(Path file, int bytes) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return FileText.decodeLenient(in.readNBytes(bytes));
-    }
+  private static String readPrefix(Path file, int chars) throws IOException {
+    return ScriptHead.read(file, chars, ScriptHeader::containsCommand).orElse("");
   }
 
   private static ScriptHeader header(Path file) throws IOException {
-    String text = readPrefix(file, ScriptHeader.INITIAL_READ_BYTES);
-    if (!ScriptHeader.containsCommand(text)) {
-      text = readPrefix(file, ScriptHeader.BYTES_MAX);
+    String text = readPrefix(file, ScriptHeader.INITIAL_READ_CHARS);
+    if (!text.isEmpty() && !ScriptHeader.containsCommand(text)) {
+      text = readPrefix(file, ScriptHeader.CHARS_MAX);
     }
     return Decoding.orThrow(ScriptHeader.read(text), why -> new IOException(file + ", " + why));
   }

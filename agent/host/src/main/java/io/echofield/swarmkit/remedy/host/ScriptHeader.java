@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
  * @param timeoutMillis from {@code # timeout: 30m}
  */
 record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
-  /** Number of bytes read first. More is read only if they are all comments, such as a licence. */
-  static final int INITIAL_READ_BYTES = 8_192;
+  /** Characters read first. More is read only if they are all comments, such as a licence. */
+  static final int INITIAL_READ_CHARS = 8_192;
 
-  /** Maximum number of bytes read from a script. */
-  static final int BYTES_MAX = 1 << 20;
+  /** Maximum number of characters read from a script. */
+  static final int CHARS_MAX = 1 << 20;
 
   static final long DEFAULT_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 

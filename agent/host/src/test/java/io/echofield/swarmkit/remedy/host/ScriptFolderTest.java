@@ -3,9 +3,11 @@ package io.echofield.swarmkit.remedy.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +75,25 @@ class ScriptFolderTest {
         .extracting(one -> one.help() + " " + one.fixed().get(ScriptHandler.TIMEOUT))
         .containsExactly("Fetches maps 2000");
     assertThat(found.faults().get("lonely")).contains("line 1: there is no interpreter");
+  }
+
+  @Test
+  void onlyTheHeaderOfAScriptMustBeText() throws Exception {
+    Map<String, String> texts =
+        Map.of("header", "# Köln\n# timeout: 2s\nls\n", "body", "# timeout: 2s\nls\n# Köln\n");
+    for (String name : texts.keySet()) {
+      script(name, "rwxr-xr-x", "");
+      Files.writeString(folder.resolve(name), texts.get(name), StandardCharsets.ISO_8859_1);
+    }
+    Files.copy(Path.of("/bin/sh"), folder.resolve("compiled"));
+
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> false);
+
+    assertThat(found.scripts())
+        .extracting(one -> one.name() + " " + one.fixed().get(ScriptHandler.TIMEOUT))
+        .containsExactly("body 2000", "compiled 600000");
+    assertThat(found.faults().get("header"))
+        .endsWith("header:1: not valid UTF-8; save it as UTF-8");
   }
 
   @Test

@@ -92,7 +92,9 @@ public final class PemFile {
 
   private static Decoded<String> readText(Path file, String content) {
     try {
-      return new Decoded.Accepted<>(FileText.readLenient(file, BYTES_MAX));
+      return new Decoded.Accepted<>(FileText.read(file, BYTES_MAX));
+    } catch (FileText.NoTextException e) {
+      return new Decoded.Rejected<>(e.describe(file) + ", in PEM format");
     } catch (FileText.TooLongException e) {
       return rejected(file + " is larger than 1 MiB", "specify a PEM file with " + content);
     } catch (NoSuchFileException e) {

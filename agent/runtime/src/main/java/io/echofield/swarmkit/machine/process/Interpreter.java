@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -27,7 +29,7 @@ record Interpreter(List<String> words, boolean needsConversion) {
   /** The shell for scripts without a {@code #!} line, as in cron. */
   static final String SHELL = "/bin/sh";
 
-  private static final int HEAD_BYTES = 8_192;
+  private static final int HEAD_CHARS = 8_192;
   private static final int COPY_BYTES_MAX = 4 << 20;
 
   /** Maximum length of a {@code #!} line that Linux before 5.1 reads. */
@@ -50,23 +52,23 @@ record Interpreter(List<String> words, boolean needsConversion) {
   }
 
   private static Optional<Interpreter> of(Path program, boolean always) throws IOException {
-    byte[] head = readHead(program);
-    if (isCompiled(head)) {
+    Optional<String> head = readHead(program, Interpreter::namesInterpreterOrCommand);
+    if (head.isEmpty()) {
       return Optional.empty();
     }
-    List<String> lines = List.of(FileText.decodeLenient(head).split("\n", -1));
+    List<String> lines = List.of(head.get().split("\n", -1));
     String first = lines.get(0) + (lines.size() > 1 ? "\n" : "");
-    boolean needsConversion = !new String(head, UTF_8).startsWith(first);
+    boolean needsConversion = !startsWith(program, first.getBytes(UTF_8));
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       String location = program + ", line " + (i + 1) + ": ";
       if (line.startsWith("#!")) {
         List<String> words = List.of(line.substring(2).strip().split("[ \t]+", 2));
-        byte[] interpreter = readHead(requireInterpreter(words.get(0), location));
+        Path interpreter = requireInterpreter(words.get(0), location);
         boolean isPlain =
             first.startsWith("#!")
                 && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
-                && isCompiled(interpreter);
+                && readHead(interpreter, text -> !text.isEmpty()).isEmpty();
         return isPlain && !needsConversion && !always
             ? Optional.empty()
             : Optional.of(new Interpreter(words, needsConversion));
@@ -129,20 +131,24 @@ record Interpreter(List<String> words, boolean needsConversion) {
     }
   }
 
-  /**
-   * Whether a program is a binary: it has a zero byte in its first line, or nothing can be read
-   * from it.
-   */
-  private static boolean isCompiled(byte[] head) {
-    return head.length == 0 || FileText.decodeLenient(head).split("\n", 2)[0].contains("\0");
+  private static boolean namesInterpreterOrCommand(String lines) {
+    return lines
+        .lines()
+        .map(String::strip)
+        .anyMatch(line -> line.startsWith("#!") || !(line.isEmpty() || line.startsWith("#")));
   }
 
-  private static byte[] readHead(Path program) throws IOException {
-    if (!Files.isReadable(program)) {
-      return new byte[0];
-    }
+  /** Returns the first lines of a script; empty for a binary, or if nothing can be read. */
+  private static Optional<String> readHead(Path program, Predicate<String> isEnough)
+      throws IOException {
+    return Files.isReadable(program) && Files.size(program) > 0
+        ? ScriptHead.read(program, HEAD_CHARS, isEnough)
+        : Optional.empty();
+  }
+
+  private static boolean startsWith(Path program, byte[] prefix) throws IOException {
     try (InputStream in = Files.newInputStream(program)) {
-      return in.readNBytes(HEAD_BYTES);
+      return Arrays.equals(in.readNBytes(prefix.length), prefix);
     }
   }
 }

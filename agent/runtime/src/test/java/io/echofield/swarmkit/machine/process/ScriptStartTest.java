@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,34 @@ class ScriptStartTest {
     script(text.getBytes(StandardCharsets.ISO_8859_1));
     assertThatThrownBy(() -> Program.runScript(script, Waits.ampleDeadlineNanos()))
         .hasMessageContaining("save it as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-16LE, #!/bin/cat, 1",
+    "UTF-16BE, #!/bin/cat, 1",
+    "UTF-16LE, echo, 1",
+    "ISO-8859-1, '# Maps\n# Küste\n#!/bin/cat', 2"
+  })
+  void aScriptWhoseInterpreterCannotBeReadIsRefused(String charset, String text, int line)
+      throws IOException {
+    String script = script(text.getBytes(Charset.forName(charset))).toString();
+    assertThatThrownBy(() -> Program.runScript(List.of(script), Waits.ampleDeadlineNanos()))
+        .hasMessageContainingAll(script + ":" + line + ": ", "save it as UTF-8");
+  }
+
+  @Test
+  void whatFollowsThePlainFirstLineIsLeftToTheInterpreter() throws Exception {
+    String text = "#!/bin/sh\n# Küste\necho ran; exit\n\0\377";
+    String script = script(text.getBytes(StandardCharsets.ISO_8859_1)).toString();
+    assertThat(Program.runScript(List.of(script), Waits.ampleDeadlineNanos()).output())
+        .isEqualTo("ran\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#", "# "})
+  void aLongCommentMayHaveAnyCharacters(String start) throws Exception {
+    assertThat(run(start + "🚐".repeat(5_000) + "\necho ran\n")).isEqualTo("ran\n");
   }
 
   @Test

@@ -152,7 +152,7 @@ public final class SecretText {
         .matcher(text)
         .replaceFirst("")
         .replaceFirst("(?s)^.*\\bjoin[\\s\\p{Zs}]", "")
-        .replaceAll("[\\s\\p{Zs}\\uFEFF]+", "");
+        .replaceAll("[\\s\\p{Zs}]+", "");
   }
 
   /**

@@ -73,8 +73,10 @@ final class BaseSettings {
       throws AgentException {
     try {
       if (!Files.notExists(file)) {
-        contentByName.put(name, FileText.readLenient(file, ConfigFile.BYTES_MAX));
+        contentByName.put(name, FileText.read(file, ConfigFile.BYTES_MAX));
       }
+    } catch (FileText.NoTextException e) {
+      throw new AgentException(Exit.FAILED, e.describe(file), "then repeat the command", e);
     } catch (IOException e) {
       throw new AgentException(
           Exit.FAILED,

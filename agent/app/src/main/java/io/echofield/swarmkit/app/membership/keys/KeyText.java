@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateFiles;
 import java.nio.charset.StandardCharsets;
@@ -55,9 +54,7 @@ final class KeyText {
    */
   static Optional<KeyText> read(Path file, String kind, List<String> names, String... optional)
       throws KeyException {
-    Optional<String> text =
-        PrivateFiles.read(file, FILE_BYTES_MAX)
-            .map(content -> FileText.decodeLenient(content.toArray()));
+    Optional<String> text = PrivateFiles.readText(file, FILE_BYTES_MAX);
     return text.isEmpty()
         ? Optional.empty()
         : Optional.of(parse(file, text.get(), kind, names, optional));

@@ -165,12 +165,15 @@ final class AlertPreflight {
             why -> warnings.add("cannot send alerts to the " + destination.name() + ": " + why));
   }
 
-  /** Returns the valid lines of an address file, and adds a warning for each problem. */
+  /** Returns the lines of an address file, and adds a warning for each problem. */
   private static List<AddressFile.Line> readLines(
       Path file, String content, List<String> warnings) {
     List<AddressFile.Line> all;
     try {
       all = AddressFile.read(file);
+    } catch (FileText.NoTextException e) {
+      warnings.add(e.describe(file));
+      return List.of();
     } catch (FileText.TooLongException e) {
       warnings.add(AddressFile.tooLargeMessage(file));
       return List.of();
@@ -195,8 +198,7 @@ final class AlertPreflight {
     if (all.isEmpty()) {
       warnings.add(file + " is empty; write " + content);
     }
-    all.forEach(line -> line.encodingError(file).ifPresent(warnings::add));
-    return all.stream().filter(line -> line.encodingError(file).isEmpty()).toList();
+    return all;
   }
 
   private static void checkPermissions(Path file, List<String> warnings) {

@@ -108,9 +108,11 @@ public record StoredSettings(
       Optional<Bytes> copy = SecondCopy.readIfDamaged(file, CopiedContent.SETTINGS);
       String text =
           copy.isPresent()
-              ? FileText.decodeLenient(copy.get().toArray())
-              : FileText.readLenient(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
+              ? FileText.read(copy.get().toArray())
+              : FileText.read(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
       mapping = YamlReader.read(file.toString(), text, faults);
+    } catch (FileText.NoTextException e) {
+      throw new AgentException(Exit.CONFIG, e.describe(file), "correct the file, or delete it", e);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,

@@ -1,16 +1,20 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
 import io.echofield.swarmkit.app.settings.ConfigFile;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +39,8 @@ class FileTextTest {
     "UTF-8, '', '\n'",
     "UTF-8, \uFEFF, '\r\n'",
     "UTF-8, '', '\r'",
-    "UTF-16LE, '', '\r\n'",
     "UTF-16LE, \uFEFF, '\r\n'",
-    "UTF-16BE, '', '\n'",
+    "UTF-32LE, \uFEFF, '\n'",
     "UTF-16BE, \uFEFF, '\n'"
   })
   void theSameSettingsAreReadInEachForm(String charset, String mark, String lineEnd)
@@ -52,7 +55,40 @@ class FileTextTest {
   void anOlderCodePageIsRefusedWithItsPlace() throws IOException {
     byte[] bytes = SAMPLE.replace("# Köln", "# Koln\r").getBytes(StandardCharsets.ISO_8859_1);
     assertThat(saved(bytes).faults(AgentFlags.none()))
-        .containsExactly("echo_config.yaml:2:17: not valid UTF-8; save the file as UTF-8");
+        .containsExactly("echo_config.yaml:2:17: not valid UTF-8; save it as UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void utf16WithoutAMarkIsRefused(String charset) throws IOException {
+    for (String text : List.of(SAMPLE, "cell: north\n")) {
+      assertThat(saved(text.getBytes(Charset.forName(charset))).faults(AgentFlags.none()))
+          .singleElement()
+          .asString()
+          .startsWith("echo_config.yaml:1:")
+          .endsWith("save it as UTF-8");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', ''",
+    "61, a",
+    "efbbbf, ''",
+    "fffe, ''",
+    "feff, ''",
+    "fffe6100, a",
+    "f09f9a90, 🚐"
+  })
+  void veryShortFilesAreRead(String hex, String text) throws IOException {
+    assertThat(FileText.read(HexFormat.of().parseHex(hex))).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c3", "61c3", "efbb", "ff", "fffe61", "feff00", "fffe3dd8"})
+  void aCutWithinACharacterIsRefused(String hex) {
+    assertThatThrownBy(() -> FileText.read(HexFormat.of().parseHex(hex)))
+        .isInstanceOf(FileText.NoTextException.class);
   }
 
   @Test
@@ -60,8 +96,8 @@ class FileTextTest {
     byte[] bytes = (SAMPLE + "\0".repeat(9)).getBytes(StandardCharsets.UTF_8);
     assertThat(saved(bytes).faults(AgentFlags.none()))
         .containsExactly(
-            "echo_config.yaml:5:1: a zero byte, possibly from a power cut; "
-                + "part of the file may be lost, write it again");
+            "echo_config.yaml:5:1: a zero byte, from UTF-16 or a power cut; "
+                + "check the text, and save it as UTF-8");
     assertThat(saved(new byte[4096]).faults(AgentFlags.none()))
         .singleElement()
         .asString()

@@ -56,8 +56,8 @@ public final class BrokerCertificateCommand extends Subcommand {
 
   private static boolean isCertificate(Path file) throws IOException {
     try {
-      return FileText.readLenient(file, PemFile.BYTES_MAX).stripLeading().startsWith(PEM_HEADER);
-    } catch (FileText.TooLongException e) {
+      return FileText.read(file, PemFile.BYTES_MAX).stripLeading().startsWith(PEM_HEADER);
+    } catch (FileText.NoTextException | FileText.TooLongException e) {
       return false;
     }
   }
