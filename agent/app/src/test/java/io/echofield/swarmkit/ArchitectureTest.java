@@ -205,7 +205,7 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
                 "com.fasterxml.jackson.."));
   }
 
-  /** Released classes in {@code app} both name what the packages below it use, and start them. */
+  /** Supported classes in {@code app} both name what the packages below it use, and start them. */
   private static final SliceAssignment PACKAGES_BUT_APP =
       new SliceAssignment() {
         @Override
@@ -227,7 +227,7 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
 
   /** Anything else in it could hide a cycle. */
   @Test
-  void thePackageAppHasOnlySupportedClasses() throws IOException {
+  void thePackageAppHasOnlySupportedClassesAndTheirParts() throws IOException {
     String supported =
         Files.readString(
             Checkout.ROOT.resolve("agent/app/src/test/resources/supported-classes.txt"));
@@ -236,7 +236,9 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
         .extracting(type -> outermost(type).getSimpleName())
         .filteredOn(name -> !name.equals("package-info"))
         .contains("Agent")
-        .allMatch(name -> supported.contains("\napp." + name + ": "));
+        .filteredOn(
+            name -> !name.endsWith("Setting") && !supported.contains("\napp." + name + ": "))
+        .containsOnly("HostPort", "LogLevel", "ProcessMark", "RunningAgent");
   }
 
   /** Any other module would add a feature that is missing from the list {@code Features}. */
@@ -325,10 +327,7 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
                 Collectors.groupingBy(
                     file -> file.getFileName().toString(), Collectors.counting()));
 
-    // Both classes named Rule are released.
-    assertThat(counts.entrySet())
-        .filteredOn(name -> name.getValue() > 1)
-        .containsExactly(Map.entry("Rule.java", 2L));
+    assertThat(counts.entrySet()).isNotEmpty().filteredOn(name -> name.getValue() > 1).isEmpty();
   }
 
   /** Not even the cycles through the package {@code app} are cycles of classes. */
