@@ -35,13 +35,14 @@ rm /usr/lib/jvm/unknown/release
 ln -s /usr/lib/jvm/a/bin/java /usr/local/bin/java
 ends 69 'is Java 17.0.15. Install Java 25' "$launcher" version
 ends 78 'Install Java 25' "$launcher" config check --would-start -c service.yaml
-ends 1 'needs Java 25' sh "$preinst" upgrade 0.3.0 0.4.0
-ends 0 '' sh "$preinst" install
+ends 1 'needs Java 25' bash "$preinst" upgrade 0.4.0 0.5.0
+ends 0 '' bash "$preinst" install
+ends 0 '' bash "$preinst" upgrade 0.6.0 0.5.0
 
 step 'a newer Java need not be the default'
 install_java /usr/lib/jvm/d 25
 ends 0 25 "$launcher" version
-ends 0 '' sh "$preinst" upgrade 0.3.0 0.4.0
+ends 0 '' bash "$preinst" upgrade 0.4.0 0.5.0
 
 step 'the default wins if it is new enough'
 install_java "$own/default" 26.0.1
@@ -51,8 +52,8 @@ ends 0 26.0.1 "$launcher" version
 step 'JAVA_HOME is never passed over'
 ends 69 'JAVA_HOME has Java 24' env JAVA_HOME=/usr/lib/jvm/c "$launcher" version
 echo 'JAVA_HOME="/usr/lib/jvm/c"' >/etc/default/echofield
-ends 1 'change JAVA_HOME' sh "$preinst" upgrade 0.3.0 0.4.0
+ends 1 'change JAVA_HOME' bash "$preinst" upgrade 0.4.0 0.5.0
 echo 'JAVA_HOME=/usr/lib/jvm/d' >>/etc/default/echofield
-ends 0 '' sh "$preinst" upgrade 0.3.0 0.4.0
+ends 0 '' bash "$preinst" upgrade 0.4.0 0.5.0
 
 step 'all done'
