@@ -19,23 +19,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code upgrade} sends to which machine, and what it prints. */
 class UpgradeCommandTest {
   private static final String HELP = "installs the signed packages ";
-  private static final String VERSION = "0.3.0~20270101000000.cccccccccccc";
-  private static final String NEW = "0.3.0-dev+cccccccc";
-  private static final String OLD = "0.2.0+aaaaaaaa";
+  private static final String VERSION = "0.5.0~20270101000000.cccccccccccc";
+  private static final String NEW = "0.5.0-dev+cccccccc";
+  private static final String OLD = "0.4.0+aaaaaaaa";
   private static final String ID = "7c1e04b2".repeat(4);
   private static final Map<String, String> HELPS =
       Map.of(
           "van-1", HELP + "echofield",
-          "van-2", HELP + "in " + UpgradeConsent.FOLDER,
+          "van-2", "",
           "base", HELP + "echofield, echofield-broker");
 
   @TempDir private Path folder;
   private String main;
   private String broker;
+  private String versionOfVan2 = OLD;
   private boolean restartsInTheRoll;
   private final List<Map<String, Object>> added = new ArrayList<>();
   private final Map<String, String> helps = new HashMap<>(HELPS);
@@ -58,7 +61,7 @@ class UpgradeCommandTest {
           } else if (command.equals("node.list")) {
             String build = added.isEmpty() ? OLD : NEW;
             Map<String, String> builds =
-                Map.of("van-1", build, "van-2", "0.1.0", "van-3", NEW, "base", build);
+                Map.of("van-1", build, "van-2", versionOfVan2, "van-3", NEW, "base", build);
             return new Row()
                 .with(
                     "nodes",
@@ -86,6 +89,7 @@ class UpgradeCommandTest {
                      {"node":"van-2","way":"away"},{"node":"van-3","way":"free"}]}
         """);
     agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\",\"van-2\"]}");
+    agent.answers("upgrade.installations", "{\"machines\":[]}");
     agent.answers("file.upload", "{\"file\":\"ab\"}");
     agent.answers("task.add", "{\"id\":\"" + ID + "\"}");
     agent.answers(
@@ -117,7 +121,7 @@ class UpgradeCommandTest {
         .contains(UpgradeConsent.FOLDER + "/echofield-broker.signed");
     assertThat(added.get(2)).containsEntry("batch", 1).containsEntry("after", ID);
     assertThat(agent.err())
-        .containsPattern("van-1 +0.2.0.aaaaaaaa +echofield\n")
+        .containsPattern("van-1 +0.4.0.aaaaaaaa +echofield\n")
         .contains("Up to date: van-3", "Add-ons unknown: van-2", "Out of reach: van-2");
     assertThat(agent.out()).contains(OLD + " -> " + NEW, "2 done, 1 waiting.");
     assertThat((agent.err() + agent.out()).lines()).allMatch(line -> line.length() <= 80);
@@ -174,6 +178,68 @@ class UpgradeCommandTest {
                 NEW,
                 "packages",
                 List.of("echofield")));
+  }
+
+  @Test
+  void aMachineBelowTheOldestReleaseIsListedAndLeftOut() throws IOException {
+    versionOfVan2 = "0.3.0+bbbbbbbb";
+    agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\"]}");
+
+    assertThat(agent.run("upgrade", main, broker, "--all", "--no-wait")).isZero();
+
+    assertThat(agent.err())
+        .startsWith(
+            """
+            Too old for these packages, and left out:
+              van-2 runs 0.3.0+bbbbbbbb
+            Install Java 25 there, then upgrade to 0.4.0 first.
+            """);
+    assertThat(agent.asked)
+        .filteredOn(call -> call.startsWith("task.check"))
+        .allMatch(call -> call.contains("!van-2"));
+    assertThat(added).hasSize(3).allMatch(task -> task.get("on").toString().contains("!van-2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--dry-run", "--no-wait", "--batch=1"})
+  void aProgramLearnsOfSuchAMachineAlsoIfOnlyTheBaseIsUpgraded(String option) throws IOException {
+    versionOfVan2 = "0.1.0-SNAPSHOT";
+    agent.answers("file.check", "{\"machines\":[{\"node\":\"base\",\"way\":\"free\"}]}");
+    agent.answers("task.check", "{\"nodes\":[\"base\"]}");
+    agent.answers(
+        "task.show",
+        "{\"task\":{\"status\":\"done\",\"counts\":{\"done\":1}},\"machines\":[{\"node\":\"base\"}]}");
+
+    assertThat(agent.run("upgrade", main, broker, "--on", "base", "-o", "json", option)).isZero();
+
+    assertThat(new AnswerFields(JSON.std.mapFrom(agent.out())).docs("too_old"))
+        .extracting(one -> one.text("node") + " " + one.text("version") + ": " + one.text("next"))
+        .containsExactly(
+            "van-2 0.1.0-SNAPSHOT: Install Java 25 there, then upgrade to 0.4.0 first.");
+    assertThat(agent.err()).contains("van-2 runs 0.1.0-SNAPSHOT");
+  }
+
+  @Test
+  void aStationGetsTheOldestReleaseByVanAndANewerOneOnlyUnchecked() throws IOException {
+    versionOfVan2 = "0.3.0+bbbbbbbb";
+    agent.answers(
+        "file.check",
+        """
+        {"machines":[{"node":"van-2","way":"away"}],"via":{"node":"van-3"}}
+        """);
+    agent.answers("task.check", "{\"nodes\":[\"van-2\"]}");
+
+    assertThat(agent.run("upgrade", main, "--on=van-2", "--via=van-3")).isEqualTo(Exit.DEGRADED);
+    assertThat(added).isEmpty();
+
+    String step = signed("echofield", "0.4.0+20261231000000.dddddddddddd");
+    assertThat(agent.run("upgrade", step, "--on=van-2", "--via=van-3", "--no-wait")).isZero();
+    assertThat(agent.err()).doesNotContain("Too old");
+    assertThat(added).hasSize(2).first().asString().contains("via=van-3", "version=0.4.0+");
+
+    assertThat(agent.run("upgrade", main, "--on=van-2", "--unchecked", "--no-wait")).isZero();
+    assertThat(agent.err()).contains("Too old for these packages:");
+    assertThat(added).hasSize(4);
   }
 
   @Test

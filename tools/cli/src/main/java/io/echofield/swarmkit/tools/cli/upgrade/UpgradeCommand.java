@@ -12,7 +12,9 @@ import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.core.health.OldestRelease;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
 import io.echofield.swarmkit.feature.transfer.answers.TransferRoute;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
@@ -84,6 +86,10 @@ public final class UpgradeCommand extends Subcommand {
   /** Default expiry if a machine may need a carrier. It allows for a missed monthly visit. */
   private static final Duration CARRIED_EXPIRY = Duration.ofDays(90);
 
+  private static final String TOO_OLD = "too_old";
+  private static final String TOO_OLD_STEP =
+      "Install Java 25 there, then upgrade to " + OldestRelease.VERSION + " first.";
+
   @Spec private CommandSpec spec;
 
   @Parameters(
@@ -111,6 +117,7 @@ public final class UpgradeCommand extends Subcommand {
   private final Map<String, TransferRoute> routeByNode = new LinkedHashMap<>();
   private List<String> slowNodes;
   private Map<String, String> versionByNode;
+  private List<String> tooOldNodes;
   private List<String> upToDateNodes;
   private final Map<String, List<String>> packagesByNode = new LinkedHashMap<>();
 
@@ -134,7 +141,7 @@ public final class UpgradeCommand extends Subcommand {
       plan(agent, names);
       if (globals.isDryRun()) {
         String change = "upgrade " + DryRun.formatCount(names) + " to " + packages.get(0).version();
-        return DryRun.print(globals, change, names);
+        return DryRun.print(globals, change, names, new Row().with(TOO_OLD, tooOldRows()));
       }
       String id = startRollout(agent, names);
       if (returns) {
@@ -165,6 +172,8 @@ public final class UpgradeCommand extends Subcommand {
     }
     slowNodes = found.namesOnSlowLines();
     versionByNode = queryVersions(agent);
+    tooOldNodes = findTooOld();
+    printTooOld();
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
     upToDateNodes =
         nodesMatching(name ->
@@ -177,7 +186,9 @@ public final class UpgradeCommand extends Subcommand {
               agent.call("task.check", upgradeOrder(upToDateNodes).with("unchecked", true)));
     }
     printNote("Up to date: %s.", upToDateNodes);
-    List<String> left = nodesMatching(name -> !upToDateNodes.contains(name));
+    List<String> left =
+        nodesMatching(
+            name -> !upToDateNodes.contains(name) && (unchecked || !tooOldNodes.contains(name)));
     if (left.isEmpty()) {
       return left;
     }
@@ -186,10 +197,46 @@ public final class UpgradeCommand extends Subcommand {
     return checked.as(TaskAdded.OfGroup.class).nodes();
   }
 
+  /**
+   * Returns the members that must get the oldest supported release before these packages. Includes
+   * those that are not selected, because the selected ones leave them behind.
+   */
+  private List<String> findTooOld() {
+    if (!PackageVersions.isOlder(OldestRelease.VERSION, packages.getFirst().version())) {
+      return List.of();
+    }
+    return versionByNode.keySet().stream()
+        .filter(name -> OldestRelease.isBelow(versionByNode.get(name)))
+        .sorted(NaturalOrder.NAMES)
+        .toList();
+  }
+
+  private void printTooOld() {
+    if (tooOldNodes.isEmpty()) {
+      return;
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("Too old for these packages" + (unchecked ? ":" : ", and left out:"));
+    tooOldNodes.forEach(name -> lines.add("  " + name + " runs " + versionByNode.get(name)));
+    lines.addAll(Paragraph.lines(TOO_OLD_STEP));
+    HintPrinter.printInAnyFormat(globals, lines);
+  }
+
+  private List<Row> tooOldRows() {
+    return tooOldNodes.stream()
+        .map(name ->
+            new Row()
+                .with("node", name)
+                .with("version", versionByNode.get(name))
+                .with("next", TOO_OLD_STEP))
+        .toList();
+  }
+
   /** Finds and prints the packages of each machine, from what it last reported. */
   private void plan(AgentCalls agent, List<String> names) {
     List<String> given = packages.stream().map(SignedPackage::name).toList();
-    InstallationList recorded = installations(agent);
+    InstallationList recorded =
+        AnswerPrinter.check(agent.call(InstallationList.CALL, Map.of())).as(InstallationList.class);
     List<String> unknown = new ArrayList<>();
     Table table = new Table(globals.errorColours(), "NODE", "RUNS", "GETS");
     for (String name : names) {
@@ -238,14 +285,6 @@ public final class UpgradeCommand extends Subcommand {
   private boolean mayUseCarrier(String name) {
     TransferRoute route = routeByNode.get(name);
     return route == TransferRoute.AWAY || route == TransferRoute.NARROW;
-  }
-
-  /** Returns the packages that machines have recorded; none if the agent lacks this call. */
-  private static InstallationList installations(AgentCalls agent) {
-    ApiAnswer answer = agent.call(InstallationList.CALL, Map.of());
-    return answer.isError()
-        ? new InstallationList(List.of())
-        : AnswerFields.of(answer).as(InstallationList.class);
   }
 
   /**
@@ -353,6 +392,7 @@ public final class UpgradeCommand extends Subcommand {
     return Documents.of("upgrade")
         .with("version", packages.get(0).version())
         .with("up_to_date", upToDateNodes)
+        .with(TOO_OLD, tooOldRows())
         .with("machines", packagesByNode.keySet().stream().map(this::row).toList());
   }
 
