@@ -122,10 +122,7 @@ public final class Installations implements Sealing.Declared {
                 .toList());
   }
 
-  /**
-   * Returns a test of whether a running upgrade has begun its trial. Releases up to 0.2.0 write no
-   * record, so the task's note is used as a fallback.
-   */
+  /** Returns a test of whether a running upgrade has begun its trial. */
   public Predicate<TaskView> onTrial() {
     // Read only recent records. A full read would delay a roll leader that has just restarted after
     // its own upgrade.
@@ -140,7 +137,7 @@ public final class Installations implements Sealing.Declared {
           .filter(trial -> trial.getTask().equals(attempt.getTask()))
           .findFirst()
           .map(attempt::equals)
-          .orElseGet(() -> UpgradeTexts.isOnTrial(task));
+          .orElse(false);
     };
   }
 }

@@ -28,10 +28,12 @@ public final class PackageVersions {
     return Optional.of(packageVersion.substring(0, build.start()) + separator + build.group(1));
   }
 
-  /** Whether a package has a lower release number than a program. Commits have no order. */
-  public static boolean isOlder(String packageVersion, String programVersion) {
-    Matcher one = NUMBER.matcher(packageVersion);
-    Matcher other = NUMBER.matcher(programVersion);
+  /**
+   * Whether the first version has a lower release number than the second. Commits have no order.
+   */
+  public static boolean isOlder(String first, String second) {
+    Matcher one = NUMBER.matcher(first);
+    Matcher other = NUMBER.matcher(second);
     return one.lookingAt() && other.lookingAt() && Arrays.compare(parts(one), parts(other)) < 0;
   }
 
@@ -45,12 +47,8 @@ public final class PackageVersions {
    */
   static boolean isOtherBuild(String programVersion, String packageVersion) {
     Matcher build = BUILD.matcher(packageVersion);
-    if (programVersion.isEmpty() || !build.find()) {
-      return false;
-    }
-    // Builds up to 3775dedd report no commit.
-    return programVersion.contains("+")
-        ? !programVersion.contains("+" + build.group(1))
-        : !packageVersion.startsWith(programVersion.replace("-dev", ""));
+    return !programVersion.isEmpty()
+        && build.find()
+        && !programVersion.contains("+" + build.group(1));
   }
 }

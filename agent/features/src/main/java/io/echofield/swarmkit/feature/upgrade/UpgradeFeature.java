@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.upgrade;
 
-import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.record.RecordType;
@@ -17,18 +16,12 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.wire.records.Installation;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports on this machine's installation, to the guard of an upgrade and to other members. */
 final class UpgradeFeature implements Feature, OrderCommands {
-  private static final Logger LOG = LoggerFactory.getLogger(UpgradeFeature.class);
-
   /**
    * Delay of the installation record during an upgrade's trial, so that this usually needs only one
    * record.
@@ -38,10 +31,6 @@ final class UpgradeFeature implements Feature, OrderCommands {
   private final FeatureContext node;
   private final UpgradeHost host;
   private final Sealing.Keys keys;
-
-  /** This file says that release 0.3.0 runs after the next stop. */
-  private final Path downgradeMarker;
-
   private final Installations installations;
   private final boolean isService;
   private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
@@ -55,7 +44,6 @@ final class UpgradeFeature implements Feature, OrderCommands {
   UpgradeFeature(FeatureContext node, UpgradeHost host, Sealing.Keys keys) {
     this.node = node;
     this.keys = keys;
-    this.downgradeMarker = node.dataDir().resolve("downgrade");
     this.host = host;
     this.installations = new Installations(node);
     this.isService = node.isLive() && ThisUser.name().equals(ThisUser.SERVICE_USER);
@@ -94,29 +82,8 @@ final class UpgradeFeature implements Feature, OrderCommands {
     }
   }
 
-  /** A first declaration waits for the trial, because a rollback would then cost a journey. */
   private Sealing sealing() {
-    if (Files.exists(downgradeMarker)) {
-      return Sealing.NONE;
-    } else if (isService
-        && guard.isTrial()
-        && installations.by(node.signer().author()) == Sealing.NONE) {
-      publisher.schedule(PUBLISH_DELAY_MILLIS);
-      return Sealing.NONE;
-    }
     return keys.authority().isPresent() ? Sealing.OWN_AND_AUTHORITY_KEY : Sealing.OWN_KEY;
-  }
-
-  /** Release 0.3.0 replaces the record itself only if it accepts upgrades. */
-  private void announceDowngrade() {
-    try {
-      if (node.isLive() && Files.exists(downgradeMarker)) {
-        publish();
-        Files.delete(downgradeMarker);
-      }
-    } catch (IOException | CallRefusal e) {
-      LOG.warn("downgrade=not-announced reason=\"{}\"", e.getMessage());
-    }
   }
 
   @Override
@@ -148,6 +115,5 @@ final class UpgradeFeature implements Feature, OrderCommands {
   public void stop() {
     report.stop();
     var _ = publisher.stop();
-    announceDowngrade();
   }
 }

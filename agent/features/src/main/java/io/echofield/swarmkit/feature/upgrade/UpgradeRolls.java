@@ -87,8 +87,8 @@ final class UpgradeRolls implements GroupHook {
   }
 
   /**
-   * Compares the running build with the installed one. Only the script of release 3775dedd needs
-   * this check: it succeeds as soon as apt does.
+   * Compares the running build with the installed one. Where systemd does not run the agent, the
+   * script cannot do that.
    */
   @Override
   public Optional<String> objection(SwarmNode core, Author machine, String result) {

@@ -1,26 +1,19 @@
 package io.echofield.swarmkit.feature.upgrade;
 
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes and reads the sentences in which releases up to 0.2.0 exchange facts about upgrades (G-7,
- * G-8). Their words must not change.
+ * Writes and reads the sentences in which nodes exchange facts about upgrades (G-7, G-8). Their
+ * words must not change.
  */
 public final class UpgradeTexts {
-  /**
-   * Prefix of the upgrade order's help text. It is followed by the installed packages or, in
-   * release 3775dedd, by the folder.
-   */
+  /** Prefix of the upgrade order's help text. The installed packages follow. */
   private static final String HELP = "installs the signed packages ";
 
-  private static final String ON_TRIAL = " has started and is on trial";
-
-  /** The result of the script of release 3775dedd, which succeeds as soon as apt does. */
+  /** The result of an upgrade that had nothing to install, where systemd does not run the agent. */
   private static final Pattern INSTALLED = Pattern.compile("EchoField (\\S+) is installed\\s*\\z");
 
   private UpgradeTexts() {}
@@ -39,13 +32,7 @@ public final class UpgradeTexts {
 
   /** Returns the note by which a new version says that its trial has begun. */
   static String trialNote(String version) {
-    return version + ON_TRIAL;
-  }
-
-  /** Whether a task has a {@link #trialNote}. */
-  static boolean isOnTrial(TaskView task) {
-    return task.remarks().stream()
-        .anyMatch(one -> one.body() instanceof Body.Note note && note.text().endsWith(ON_TRIAL));
+    return version + " has started and is on trial";
   }
 
   /**

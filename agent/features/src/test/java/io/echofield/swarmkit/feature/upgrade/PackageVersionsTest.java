@@ -14,7 +14,6 @@ class PackageVersionsTest {
     "0.2.0+unknown.9f3e, 0.2.0+20270101000000.unknown, false",
     "0.2.0-dev+bbbbbbbb, 0.2.0~20270101000000.1a2b3c4d5e6f, true",
     "0.1.0, 0.2.0~20270101000000.1a2b3c4d5e6f, true",
-    "0.1.0, 0.1.0+20270101000000.1a2b3c4d5e6f, false",
     "'', 0.2.0~20270101000000.1a2b3c4d5e6f, false",
     "0.2.0+1a2b3c4d, 99, false"
   })

@@ -2,10 +2,7 @@ package io.echofield.swarmkit.feature.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.feature.RecordTasks;
-import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Released nodes write and parse these exact words. Never change the expected values. */
@@ -14,12 +11,11 @@ class ReleasedUpgradeTextsTest {
   void theHelpNamesTheInstalledPackages() {
     List<String> both = List.of("echofield", "echofield-broker");
     String help = "installs the signed packages echofield, echofield-broker";
-    String oldest = "installs the signed packages in /var/lib/echofield/upgrades";
 
     assertThat(UpgradeTexts.help(both)).isEqualTo(help);
     assertThat(UpgradeTexts.packages(help)).isEqualTo(both);
-    assertThat(UpgradeTexts.packages(oldest)).isEmpty();
-    assertThat(List.of(help, oldest, "")).noneMatch(UpgradeTexts::isOwnersScript);
+    assertThat(UpgradeTexts.packages("")).isEmpty();
+    assertThat(List.of(help, "")).noneMatch(UpgradeTexts::isOwnersScript);
     assertThat(UpgradeTexts.isOwnersScript("runs a script")).isTrue();
   }
 
@@ -28,9 +24,6 @@ class ReleasedUpgradeTextsTest {
     String note = "0.2.0 has started and is on trial";
 
     assertThat(UpgradeTexts.trialNote("0.2.0")).isEqualTo(note);
-    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(UpgradeConsent.ACTION, Map.of(), note)))
-        .isTrue();
-    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(UpgradeConsent.ACTION, Map.of()))).isFalse();
   }
 
   @Test
