@@ -83,8 +83,7 @@ public final class RunningAgents {
     List<IOException> failures = new ArrayList<>();
     int written = 0;
     for (Path folder : folders) {
-      boolean first = written == 0 || realPath(folder).equals(realPath(folders.get(0)));
-      written += attempt(failures, () -> registerIn(folder, first, agent));
+      written += attempt(failures, () -> registerIn(folder, agent));
     }
     if (service.isOwnedByThisUser()) {
       written += attempt(failures, () -> registerAsService(agent));
@@ -112,27 +111,13 @@ public final class RunningAgents {
     }
   }
 
-  private static void registerIn(Path folder, boolean first, RunningAgent agent)
-      throws IOException {
+  private static void registerIn(Path folder, RunningAgent agent) throws IOException {
     // A process that root started for another user must not create folders in root's home.
     if (!Files.isDirectory(folder) && !Files.isWritable(FileErrors.nearestFolder(folder))) {
       throw new AccessDeniedException(folder.toString());
     }
     PrivateText.ensureFolder(folder);
-    Path record = folder.resolve(AgentRecord.fileName(agent));
-    Path copy = folder.resolve(AgentRecord.copyName(agent));
-    if (first) {
-      PrivateText.writeCache(record, AgentRecord.text(agent));
-      return;
-    }
-    PrivateText.writeCache(copy, AgentRecord.text(agent));
-    try {
-      Files.deleteIfExists(record);
-      Files.createSymbolicLink(record, copy.getFileName());
-    } catch (IOException | UnsupportedOperationException e) {
-      // The file system has no symbolic links, but scripts need the documented file name.
-      PrivateText.writeCache(record, AgentRecord.text(agent));
-    }
+    PrivateText.writeCache(folder.resolve(AgentRecord.fileName(agent)), AgentRecord.text(agent));
   }
 
   private void registerAsService(RunningAgent agent) throws IOException {
@@ -163,7 +148,6 @@ public final class RunningAgents {
     List<Path> records = new ArrayList<>();
     for (Path folder : folders) {
       records.add(folder.resolve(name));
-      records.add(folder.resolve(AgentRecord.copyName(agent)));
     }
     records.add(new NodeFolders(agent.dataDir()).agentRecord());
     records.add(service.path().resolve(name));
@@ -176,7 +160,6 @@ public final class RunningAgents {
         attempt(failures, () -> Files.deleteIfExists(ServiceFolder.tokenFile(record)));
       }
     }
-    records.forEach(RunningAgents::removeIfDangling);
     if (!failures.isEmpty()) {
       throw failures.get(0);
     }

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
+import io.echofield.swarmkit.app.agents.AgentRecord;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,18 +44,9 @@ class ReleasedRecordsTest {
   }
 
   @Test
-  void aCommandOfTheFirstReleaseFindsAnAgentOnce() throws IOException {
-    agents().register(agent("a"));
-    assertThat(firstRelease(runtime, state)).containsExactly("a");
-    // A cron job lacks the variable.
-    assertThat(firstRelease(state)).containsExactly("a");
-  }
-
-  @Test
-  void aCommandOfTheFirstReleaseFindsAnAgentThatCannotWriteToItsHome() throws IOException {
+  void anAgentThatCannotWriteToItsHomeIsFound() throws IOException {
     SettingsFixture.write(machine.home.resolve(".local"), "no folder");
     agents().register(agent("a"));
-    assertThat(firstRelease(runtime, state)).containsExactly("a");
     assertThat(agents().list()).containsExactly(agent("a"));
   }
 
@@ -72,7 +63,9 @@ class ReleasedRecordsTest {
   void agentsOfAllReleasesAreFoundOnce() throws IOException {
     SettingsFixture.make(runtime);
     SettingsFixture.make(state);
-    SettingsFixture.write(runtime.resolve("first-0123456789abcdef.json"), record("first"));
+    Path copy = runtime.resolve("first-0123456789abcdef.copy");
+    SettingsFixture.write(copy, record("first"));
+    Files.createSymbolicLink(runtime.resolve("first-0123456789abcdef.json"), copy.getFileName());
     SettingsFixture.write(runtime.resolve("second-0123456789abcdef.json"), record("second"));
     SettingsFixture.write(state.resolve("second-0123456789abcdef.json"), record("second"));
     agents().register(agent("today"));
@@ -92,6 +85,14 @@ class ReleasedRecordsTest {
     agents().unregister(agent("a"));
     assertThat(runtime).isEmptyDirectory();
     assertThat(state).isEmptyDirectory();
+  }
+
+  @Test
+  void aRecordReplacesTheLinkThatAKilledAgentHasLeft() throws IOException {
+    Path link = SettingsFixture.make(runtime).resolve(AgentRecord.fileName(agent("a")));
+    Files.createSymbolicLink(link, Path.of("a.copy"));
+    agents().register(agent("a"));
+    assertThat(AgentRecord.read(link)).contains(agent("a"));
   }
 
   @Test
@@ -127,19 +128,6 @@ class ReleasedRecordsTest {
         .replace("PID", Long.toString(SELF.pid()))
         .replace("START", SELF.start())
         .replace("FOLDER", folder.toString());
-  }
-
-  /** Lists agents as the first release does: one for each record that is no link. */
-  private List<String> firstRelease(Path... folders) throws IOException {
-    List<String> nodes = new ArrayList<>();
-    for (Path place : folders) {
-      for (Path file : records(place).stream().filter(one -> !Files.isSymbolicLink(one)).toList()) {
-        String node = file.getFileName().toString().replaceFirst("-[0-9a-f]{16}\\.json$", "");
-        assertThat(Files.readString(file)).isEqualTo(record(node));
-        nodes.add(node);
-      }
-    }
-    return nodes;
   }
 
   private static List<Path> records(Path place) throws IOException {

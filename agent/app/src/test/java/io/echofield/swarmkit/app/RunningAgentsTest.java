@@ -292,7 +292,7 @@ class RunningAgentsTest {
     assertThat(agents().list()).hasSize(1);
     agents().register(agent("b", SELF));
     assertThat(files(book))
-        .hasSize(2)
+        .hasSize(1)
         .allMatch(file -> file.getFileName().toString().startsWith("a-"));
     Files.setPosixFilePermissions(second, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(agents().list()).isEmpty();

@@ -52,7 +52,7 @@ final class LinkRows {
         view.cursor(),
         view.resync(),
         oldest,
-        Optional.of(!info.live() || node.countedLinks().contains(view.name())));
+        !info.live() || node.countedLinks().contains(view.name()));
   }
 
   /** Returns the largest number of pending entries on any link in {@link #rows}. */

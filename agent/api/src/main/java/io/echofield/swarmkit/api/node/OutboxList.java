@@ -9,8 +9,7 @@ public record OutboxList(List<Outbox> links) {
    * The pending entries of one link.
    *
    * @param owed the same as {@code pending}, under the older name that all versions send
-   * @param counted whether the node's number of pending entries takes this link into account; empty
-   *     before 0.4.0
+   * @param counted whether the node's number of pending entries takes this link into account
    */
   public record Outbox(
       String name,
@@ -20,5 +19,5 @@ public record OutboxList(List<Outbox> links) {
       long cursor,
       boolean resync,
       Optional<Long> oldestS,
-      Optional<Boolean> counted) {}
+      boolean counted) {}
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param reason the reason for the status, as stored in the ledger
  * @param summary a description of an internal task
  * @param why a sentence that explains the task's state
- * @param code the machine-readable code of the state; not sent by earlier releases
+ * @param code the machine-readable code of the state
  * @param findings details of a single task's state; empty for a group
  * @param counts the machines of a group by status; empty for a single task
  * @param cancelling whether a machine may still be running the cancelled task

@@ -21,11 +21,13 @@ import java.util.Optional;
 
 /** Formats, reads and validates the record file through which commands find a running agent. */
 public final class AgentRecord {
-  /** Matches the names of records and of their copies. */
+  /**
+   * Matches the names of records. In its second folder, an agent of 0.4.0 writes a {@code .copy}
+   * and a link to it.
+   */
   public static final String FILE_GLOB = "*.{json,copy}";
 
   private static final String SUFFIX = ".json";
-  private static final String SUFFIX_COPY = ".copy";
   private static final int FILE_BYTES_MAX = 16_384;
 
   private AgentRecord() {}
@@ -35,21 +37,11 @@ public final class AgentRecord {
    * folder.
    */
   public static String fileName(RunningAgent agent) {
-    return baseName(agent) + SUFFIX;
-  }
-
-  /**
-   * Returns the name of an additional copy of an agent's record, which {@link #fileName} links to.
-   * The first release lists an agent once for each record, but ignores links and files of this
-   * name.
-   */
-  public static String copyName(RunningAgent agent) {
-    return baseName(agent) + SUFFIX_COPY;
-  }
-
-  private static String baseName(RunningAgent agent) {
     byte[] path = agent.dataDir().toString().getBytes(StandardCharsets.UTF_8);
-    return agent.node() + "-" + HexFormat.of().formatHex(SwarmHash.sha256().digest(path), 0, 8);
+    return agent.node()
+        + "-"
+        + HexFormat.of().formatHex(SwarmHash.sha256().digest(path), 0, 8)
+        + SUFFIX;
   }
 
   /** Returns the text of a record. */

@@ -35,10 +35,7 @@ public final class RepeatableCalls {
     }
   }
 
-  /**
-   * Whether the file lists this call. Returns false if it cannot be read; earlier releases do not
-   * write it.
-   */
+  /** Whether the file lists this call. Returns false if it cannot be read. */
   public static boolean contains(Path tokenFile, String call) {
     try {
       return TimedFileReads.await(

@@ -18,8 +18,8 @@ public final class ActiveSettings {
   private ActiveSettings() {}
 
   /**
-   * Returns the settings that the running agent reports; empty if it does not answer, is an earlier
-   * release, or was configured through the library.
+   * Returns the settings that the running agent reports; empty if it does not answer, or was
+   * configured through the library.
    */
   public static Optional<Map<String, Object>> ofAgent(
       Globals globals, RunningAgent running, boolean effective) {

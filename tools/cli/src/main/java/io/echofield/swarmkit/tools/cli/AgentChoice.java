@@ -266,6 +266,7 @@ public final class AgentChoice {
   }
 
   private static AgentCalls follow(RunningAgent first, int timeoutMillis) {
+    AgentRelease.requireSupported(first);
     return new ReconnectingCalls(
         first, () -> runningOn(first.dataDir()), agent -> calls(agent, timeoutMillis));
   }

@@ -56,10 +56,7 @@ public final class MachineOptions {
     return labels;
   }
 
-  /**
-   * Returns the value of the call argument {@code on}. {@code --all} is sent as {@code *}: an older
-   * agent rejects that, whereas it would ignore {@code all} and act on its own machine.
-   */
+  /** Returns the value of the call argument {@code on}. {@code --all} is sent as {@code *}. */
   public String names() {
     String typed = String.join(",", namePatterns);
     if (all
@@ -80,7 +77,7 @@ public final class MachineOptions {
   /**
    * Returns the names of the matching machines, and prints any that were skipped.
    *
-   * @throws Failure if none matches, or the agent is too old for these options
+   * @throws Failure if none matches
    */
   public List<String> match(Globals globals) {
     AnswerFields matched = addTo(new AgentRequest(globals, "node.match")).sendChecked();

@@ -26,7 +26,7 @@ final class TasksAddedOnce implements AgentCalls {
   private static final String ADVICE =
       "repeat the command within "
           + UnansweredTasks.AGE_MAX.toMinutes()
-          + " minutes: an up-to-date agent will not add a duplicate task";
+          + " minutes: the agent will not add a duplicate task";
 
   private final AgentCalls calls;
   private final Path dataDir;

@@ -80,8 +80,7 @@ public final class AccountFormatter {
   public static List<String> certificate(AnswerFields answer) {
     Lines lines = new Lines().add(answer.fill("{file} is the certificate of this node's broker."));
     String reach = answer.fill("Tools can reach the broker, port {port}, under these names only:");
-    // An older agent sends only the addresses for other machines.
-    List<String> names = answer.texts(answer.has("names") ? "names" : "addresses");
+    List<String> names = answer.texts("names");
     lines.addIf(!names.isEmpty(), reach);
     names.forEach(name -> lines.add("  " + name));
     return lines.toList();

@@ -66,7 +66,7 @@ public final class StatusFormatter {
     return Paragraph.fit(lines, colours);
   }
 
-  /** Formats a stopped node, or one whose agent is an earlier version. */
+  /** Formats a node without an overview, such as a stopped one. */
   public List<String> lines(AnswerFields answer, Colours colours, Instant now) {
     NodeStatus status = answer.as(NodeStatus.class);
     Lines lines =

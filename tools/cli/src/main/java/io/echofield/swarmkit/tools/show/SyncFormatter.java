@@ -117,10 +117,7 @@ public final class SyncFormatter {
     if (inbox.text("reason").isEmpty()) {
       return "the drive has everything from this node";
     }
-    // An agent of 0.3.0 does not say whether its remark is about room.
-    return inbox.has("full") && !inbox.flag("full")
-        ? "everything fitted onto the drive"
-        : "the drive has all that fits";
+    return inbox.flag("full") ? "the drive has all that fits" : "everything fitted onto the drive";
   }
 
   /** Lists the folders for removable disks, and whether each disk can be unplugged. */

@@ -13,9 +13,6 @@ import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Execution;
 import io.echofield.swarmkit.api.task.TaskWhy;
-import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import java.time.Instant;
@@ -54,14 +51,7 @@ public final class TaskFormatter {
    *     none
    */
   public static List<String> explainRetry(TaskAdded task, String unansweredAt, Instant now) {
-    if (unansweredAt.isEmpty()) {
-      return List.of();
-    } else if (task.addedBefore().isEmpty()) {
-      return List.of(
-          "The agent is older than this command, so the task may exist twice.",
-          "Check: echofield task list");
-    }
-    return task.addedBefore().get()
+    return !unansweredAt.isEmpty() && task.addedBefore().orElse(false)
         ? List.of(
             "The command that got no answer at " + TimeText.clock(unansweredAt, now) + " added it.",
             "To add another one, run the command again.")
@@ -78,14 +68,6 @@ public final class TaskFormatter {
     }
     String tasks = task.group().map(group -> Plural.of(group.tasks(), "task") + " of ").orElse("");
     return List.of(what + " " + tasks + id);
-  }
-
-  /** Returns whether a row of {@code task.list} is one of the {@link InternalTasks}. */
-  public static boolean isInternal(TaskRow task) {
-    return ActionName.isLegal(task.action())
-        && Stream.of(TaskStatus.values())
-            .filter(status -> ReportedStatus.of(status) == task.status())
-            .anyMatch(status -> InternalTasks.isInternal(new ActionName(task.action()), status));
   }
 
   /** Lists tasks, and how to see more. */
@@ -123,10 +105,7 @@ public final class TaskFormatter {
     return table.lines();
   }
 
-  /**
-   * Returns the parameter that distinguishes tasks with the same action. Agents of earlier versions
-   * do not send it.
-   */
+  /** Returns the parameter that distinguishes tasks with the same action. */
   static String parameter(TaskRow task, int columns) {
     Map<String, String> all = parameters(task);
     return Stream.concat(
@@ -160,9 +139,7 @@ public final class TaskFormatter {
     if (attempts(task) > 1) {
       remarks.add(attempts(task) + " attempts");
     }
-    // Older agents send no reason code, and their reason text omits what the task is waiting for.
-    if (task.code().equals(TaskCode.TASK_RETRIES.word())
-        || (!task.code().isEmpty() && task.status() == ReportedStatus.OPEN)) {
+    if (task.code().equals(TaskCode.TASK_RETRIES.word()) || task.status() == ReportedStatus.OPEN) {
       remarks.add(TimeText.reformatTimestamps(task.why()));
       return String.join("; ", remarks);
     }
@@ -232,10 +209,11 @@ public final class TaskFormatter {
     return lines.addAll(remarks(shown.task().remarks(), colours)).fit(colours);
   }
 
-  /** Returns the reason as a sentence. Agents of earlier versions send a shorter one. */
+  /** Returns the reason as a sentence. */
   private static String reason(TaskRow task) {
-    String why = task.why().isEmpty() ? task.reason() : task.why();
-    return why.isEmpty() ? "." : ": " + Table.printable(TimeText.reformatTimestamps(why));
+    return task.why().isEmpty()
+        ? "."
+        : ": " + Table.printable(TimeText.reformatTimestamps(task.why()));
   }
 
   /** Returns the status, or why no node will start an open task. */
@@ -341,9 +319,7 @@ public final class TaskFormatter {
     task.now()
         .map(text -> text.endsWith(".") ? text : text + ".")
         .ifPresent(text -> lines.addParagraph("Now: " + TimeText.reformatTimestamps(text)));
-    // Agents of earlier versions do not say whether there is a next step.
-    boolean isOver = task.reason().code().isEmpty() && task.status().isDoneOrCancelled();
-    boolean hasNext = !task.next().isEmpty() && !task.nothingToDo() && !isOver;
+    boolean hasNext = !task.next().isEmpty() && !task.nothingToDo();
     return lines.addIf(hasNext, "Next: " + task.next() + ".").fit(colours);
   }
 

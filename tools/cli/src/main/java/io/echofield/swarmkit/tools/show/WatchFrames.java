@@ -191,9 +191,7 @@ public final class WatchFrames {
     return rows.size() < linesLeft ? rows : rows.subList(0, Math.max(0, linesLeft - 2));
   }
 
-  private List<String> tasks(List<TaskRow> rows, int columns, int linesLeft, Instant now) {
-    // Filter here too, because older agents do not hide internal tasks.
-    List<TaskRow> tasks = rows.stream().filter(row -> !TaskFormatter.isInternal(row)).toList();
+  private List<String> tasks(List<TaskRow> tasks, int columns, int linesLeft, Instant now) {
     if (tasks.isEmpty()) {
       return List.of("no tasks");
     }
@@ -210,7 +208,7 @@ public final class WatchFrames {
                 TaskFormatter.status(task),
                 TaskFormatter.displayNode(task),
                 TaskFormatter.age(task, now),
-                TimeText.reformatTimestamps(task.why().isEmpty() ? task.reason() : task.why())));
+                TimeText.reformatTimestamps(task.why())));
     return table.lines(colours, columns);
   }
 

@@ -43,7 +43,11 @@ class CheckCommandTest {
         {"readings":[{"name":"disk_free_pct","value":8.1,"state":"degraded"},
          {"name":"load1","value":0.5,"state":"ok"}]}
         """);
-    agent.answers("outbox.list", "{\"links\":[{\"oldest_s\":7},{\"oldest_s\":90}]}");
+    agent.answers(
+        "outbox.list",
+        """
+        {"links":[{"owed":214,"oldest_s":7,"counted":true},{"oldest_s":90,"counted":true}]}
+        """);
   }
 
   @ParameterizedTest
@@ -85,18 +89,6 @@ class CheckCommandTest {
     agent.refuses("overview", Exit.UNAVAILABLE, "base does not answer");
     assertThat(agent.run("check", "health")).isEqualTo(2);
     assertThat(agent.out()).isEqualTo("ECHOFIELD HEALTH CRITICAL: base does not answer\n");
-  }
-
-  @Test
-  void theOldestEntryIsOneOfThoseCounted() throws IOException {
-    agent.answers(
-        "outbox.list",
-        """
-        {"links":[{"name":"mast","owed":214,"oldest_s":90},
-         {"name":"nearby","owed":900,"oldest_s":86400}]}
-        """);
-    assertThat(agent.run("check", "outbox")).isZero();
-    assertThat(agent.out()).contains("owed=214;;;0 oldest=90s");
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +31,11 @@ class ListsForPeopleTest {
   private final ScriptedAgent agent = new ScriptedAgent();
 
   @Test
-  void aTableHidesInternalTasksAndWordsTheOthers() throws IOException {
+  void aTableAsksForNoInternalTasksAndWordsTheOthers() throws IOException {
     assertThat(agent.answers("task.list", TASKS).run("task", "list")).isZero();
     assertThat(agent.asked).singleElement().asString().contains("hide_internal=true");
     assertThat(agent.out())
-        .contains("swarm-update", "nginx is down, no process", "2026-11-23 07:59:09Z")
-        .doesNotContain("swarm-presence");
+        .contains("swarm-update", "nginx is down, no process", "2026-11-23 07:59:09Z");
   }
 
   @Test
@@ -52,19 +53,28 @@ class ListsForPeopleTest {
   }
 
   @Test
-  void aLimitCountsVisibleRowsAlsoIfTheAgentHidesNothing() {
-    ScriptedAgent earlier =
+  void aLimitDoesNotCountTheHiddenFetchesOfOutput() {
+    ScriptedAgent paging =
         new ScriptedAgent() {
           @Override
           public ApiAnswer call(String command, Map<String, Object> arguments) {
             int at = (Integer) arguments.getOrDefault("after", 0);
-            String action = at < 3 ? "swarm-alarm" : "notify";
-            Map<String, Object> row = Map.of("id", "id" + at, "action", action, "status", "done");
+            String action = at < 3 ? TransferKind.OUTPUT.action().text() : "notify";
+            Map<String, Object> row =
+                Map.of(
+                    "id",
+                    "id" + at,
+                    "action",
+                    action,
+                    "status",
+                    "done",
+                    "parameters",
+                    Map.of(Transfer.TASK, "a"));
             return new ApiAnswer(Exit.OK, Map.of("tasks", List.of(row), "next", at + 1));
           }
         };
-    assertThat(earlier.run("task", "list", "--limit", "2")).isZero();
-    assertThat(earlier.out().lines().map(line -> line.split(" ", 2)[0]))
+    assertThat(paging.run("task", "list", "--limit", "2")).isZero();
+    assertThat(paging.out().lines().map(line -> line.split(" ", 2)[0]))
         .containsExactly("ID", "id3", "id4", "more:");
   }
 

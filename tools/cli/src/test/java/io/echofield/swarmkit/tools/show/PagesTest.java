@@ -240,7 +240,7 @@ class PagesTest {
     String inbox =
         """
         {"links":[{"name":"stick","state":"%s","since":"2026-11-23T07:59:30Z","owed":3,
-          "address":"/media/stick","reason":"%s","next":"%s"}]}
+          "address":"/media/stick","reason":"%s","next":"%s","full":true}]}
         """;
     assertThat(
             SyncFormatter.inboxes(

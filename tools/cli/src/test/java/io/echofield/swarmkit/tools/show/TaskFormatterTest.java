@@ -11,7 +11,6 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tasks as people read them in a terminal. */
@@ -80,7 +79,11 @@ class TaskFormatterTest {
     String expired = task.formatted("0123456789abcdef", "\"proven\":true,\"expired\":true");
     String blocked =
         task.formatted(
-            "123456789abcdef0", "\"after\":\"01234567\",\"blocked\":\"01234567 was cancelled\"");
+            "123456789abcdef0",
+            """
+            "after":"01234567","blocked":"01234567 was cancelled",
+            "why":"It waits for task 01234567, which was cancelled."
+            """);
     assertThat(
             TaskFormatter.list(
                 doc("{\"tasks\":[" + expired + "," + blocked + "]}").as(TaskList.class),
@@ -89,9 +92,11 @@ class TaskFormatterTest {
         .containsExactly(
             "ID        ACTION  STATUS   NODE  FROM  AGE  REMARK",
             "01234567  notify  expired  b     a       -",
-            "12345678  notify  blocked  b     a       -  01234567 was cancelled");
+            "12345678  notify  blocked  b     a       -  It waits for task 01234567, which was cancelled.");
     assertThat(TaskFormatter.show(doc("{\"task\":" + blocked + "}").as(TaskShow.class), PLAIN, NOW))
-        .contains("notify is blocked.", "  after     01234567: 01234567 was cancelled");
+        .contains(
+            "notify is blocked: It waits for task 01234567, which was cancelled.",
+            "  after     01234567: 01234567 was cancelled");
   }
 
   @Test
@@ -114,10 +119,8 @@ class TaskFormatterTest {
   void aFinishedTaskHasNoNextStep() throws IOException {
     String done =
         "{\"id\":\"0123456789abcdef\",\"status\":\"done\",\"why\":\"W\",\"next\":\"N\"%s}";
-    for (String more : List.of("", ",\"code\":\"task-done\",\"nothing_to_do\":true")) {
-      assertThat(TaskFormatter.why(doc(done.formatted(more)).as(TaskWhy.class), PLAIN, NOW))
-          .endsWith("W");
-    }
+    AnswerFields finished = doc(done.formatted(",\"code\":\"task-done\",\"nothing_to_do\":true"));
+    assertThat(TaskFormatter.why(finished.as(TaskWhy.class), PLAIN, NOW)).endsWith("W");
     AnswerFields rehearsed = doc(done.formatted(",\"code\":\"task-rehearsed\""));
     assertThat(TaskFormatter.why(rehearsed.as(TaskWhy.class), PLAIN, NOW)).endsWith("Next: N.");
   }

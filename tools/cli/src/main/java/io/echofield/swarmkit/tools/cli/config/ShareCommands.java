@@ -95,9 +95,7 @@ public final class ShareCommands {
             .withIf(!content.scripts().isEmpty(), "scripts", content.scripts());
       }
       if (machines.labels().size() > 1 || !machines.names().equals("*")) {
-        // Match first, which fails on an older agent: it would ignore the selection and share with
-        // all machines.
-        var _ = machines.match(globals);
+        var _ = machines.match(globals); // prints the machines that it skips
         machines.addTo(request).require(AgentRequirement.MANY_MACHINES);
       } else {
         machines.labels().forEach((name, value) -> request.with("label", name + "=" + value));

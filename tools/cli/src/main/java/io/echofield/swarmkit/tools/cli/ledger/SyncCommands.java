@@ -164,10 +164,6 @@ public final class SyncCommands {
     private ApiAnswer awaitDrives(AgentCalls agent) {
       long startNanos = System.nanoTime();
       ApiAnswer answer = agent.call("sync.inboxes", Map.of("settle", true));
-      if (answer.exit() == Exit.USAGE) {
-        // An agent of 0.3.0 runs until its restart, and does not know the argument.
-        answer = agent.call("sync.inboxes", Map.of());
-      }
       try (ProgressLine line = ProgressDisplay.line(globals)) {
         for (List<String> busy = linksIn("connecting", answer);
             !busy.isEmpty();

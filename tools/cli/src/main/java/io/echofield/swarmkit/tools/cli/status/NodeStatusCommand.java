@@ -62,7 +62,7 @@ public final class NodeStatusCommand extends Subcommand {
     }
   }
 
-  /** Returns the fleet overview; empty if the agent is too old to provide it. */
+  /** Returns the fleet overview; empty if that call fails. */
   private static Optional<Overview> overview(AgentCalls agent) {
     return Optional.of(agent.call("overview", Map.of()))
         .filter(answer -> !answer.isError())

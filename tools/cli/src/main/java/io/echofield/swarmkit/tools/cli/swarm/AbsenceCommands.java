@@ -32,8 +32,8 @@ public final class AbsenceCommands {
     @Mixin MachineOptions machines;
 
     /**
-     * Creates the request. For a single machine, uses the {@code node} argument, which all released
-     * agents support.
+     * Creates the request. For a single machine, uses the {@code node} argument, which gets the
+     * answer for one machine.
      */
     AgentRequest newRequest(String call) {
       return request(call).withIf(machines.isOne(), "node", machines.names());

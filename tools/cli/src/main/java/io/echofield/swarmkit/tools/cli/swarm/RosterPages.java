@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Copies a long roster between an agent and a membership file, where it follows the membership: one
- * line for each page. Earlier releases treat these lines as comments.
+ * line for each page.
  *
  * <p>The membership is valid without the roster pages, so a failure only sets {@code
  * roster_complete} to false in the answer, with the reason in {@code roster_problem}.

@@ -84,10 +84,6 @@ final class RunInput {
       FileUpload stored =
           Uploader.upload(
               agent, new ByteArrayInputStream(bytes.toArray()), bytes.size(), offset -> {});
-      if (!stored.sendsInput()) {
-        throw new Failure(
-            Exit.USAGE, "this node runs an earlier release without --stdin", "upgrade it first");
-      }
       return new CommandInput(Bytes.ofHex(stored.file().orElseThrow()), bytes.size(), costAccepted)
           .text();
     } catch (IOException e) {

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.ActionList;
@@ -109,7 +108,7 @@ public final class TaskCommands {
               .with("search", search)
               .withIf(archived, "archived", true)
               .withIf(hidesInternal(), "hide_internal", true);
-      return printPages(request.mapAnswer(this::requireFilterSupport), "tasks", this::lines);
+      return printPages(request, "tasks", this::lines);
     }
 
     /**
@@ -117,22 +116,6 @@ public final class TaskCommands {
      */
     private boolean hidesInternal() {
       return globals.format() == Format.TABLE && !all && action == null;
-    }
-
-    /**
-     * Refuses a list that was not filtered: an agent of the first release ignores these options.
-     */
-    private ApiAnswer requireFilterSupport(ApiAnswer answer) {
-      boolean filtered = node != null || action != null || search != null;
-      return filtered
-              && !archived
-              && !answer.isError()
-              && AnswerFields.of(answer).as(TaskList.class).counts().isEmpty()
-          ? ApiAnswer.error(
-              Exit.USAGE,
-              "this agent does not support --on, --action and --search",
-              "update the agent")
-          : answer;
     }
 
     @Override
@@ -144,15 +127,15 @@ public final class TaskCommands {
     }
 
     /**
-     * Whether to list a task. Also filters here, because older agents hide nothing and most remote
-     * commands add a task that fetches their output.
+     * Whether to list a task. Hides the tasks that have fetched output, because most remote
+     * commands add one.
      */
     private boolean isShown(TaskRow task) {
       boolean isFetched =
           task.action().equals(TransferKind.OUTPUT.action().text())
               && task.status() == ReportedStatus.DONE
               && task.parameters().containsKey(Transfer.TASK);
-      return isNew(task) && !(hidesInternal() && (isFetched || TaskFormatter.isInternal(task)));
+      return isNew(task) && !(hidesInternal() && isFetched);
     }
 
     private boolean isNew(TaskRow task) {

@@ -166,14 +166,10 @@ public final class LocalFile {
     String remark;
     try {
       remark = write(sourceMode, out -> size[0] = source.copyTo(out));
-      if (!file.equals(STDOUT) && !isDevice(file)) {
-        if (!modified.isEmpty()) {
-          FileAccess.setModified(
-              Files.getFileAttributeView(file, BasicFileAttributeView.class),
-              FileTime.from(Instant.parse(modified)));
-        } else if (sourceMode.isPresent()) {
-          remark += "; version 0.2.0 does not keep its modification time";
-        }
+      if (!file.equals(STDOUT) && !isDevice(file) && !modified.isEmpty()) {
+        FileAccess.setModified(
+            Files.getFileAttributeView(file, BasicFileAttributeView.class),
+            FileTime.from(Instant.parse(modified)));
       }
     } catch (IOException e) {
       throw Failure.cannotWrite(

@@ -36,8 +36,8 @@ import java.util.Optional;
 
 /**
  * Fetches multiple files: a folder, the matches of a pattern, or a path on several machines.
- * Requests listings and single files, which release 0.2.0 supports, and from a station a pack of
- * both. A failed file does not stop the others.
+ * Requests listings and single files, and from a station a pack of both. A failed file does not
+ * stop the others.
  */
 final class TreeFetch {
   /** Maximum number of transfer tasks in progress at once. */

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongConsumer;
@@ -31,27 +30,16 @@ public final class Uploader {
   public static FileUpload upload(
       AgentCalls agent, InputStream in, long size, LongConsumer progress) throws IOException {
     String id = UUID.randomUUID().toString();
-    boolean raw = false; // earlier releases take only Base64
     for (long offset = 0; ; offset += CALL_BYTES) {
       byte[] bytes = new byte[(int) Math.min(CALL_BYTES, size - offset)];
       if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
         throw new IOException("it changed while it was read");
       }
-      String text =
-          new String(raw ? bytes : Base64.getEncoder().encode(bytes), StandardCharsets.ISO_8859_1);
+      String text = new String(bytes, StandardCharsets.ISO_8859_1);
       Map<String, Object> piece =
-          Map.of(
-              "id",
-              id,
-              "size",
-              size,
-              "offset",
-              offset,
-              raw ? ApiServer.RAW_ARGUMENT : "bytes",
-              text);
+          Map.of("id", id, "size", size, "offset", offset, ApiServer.RAW_ARGUMENT, text);
       FileUpload stored =
           AnswerPrinter.check(agent.call("file.upload", piece)).as(FileUpload.class);
-      raw = stored.takesRaw();
       progress.accept(offset);
       if (stored.file().isPresent()) {
         return stored;

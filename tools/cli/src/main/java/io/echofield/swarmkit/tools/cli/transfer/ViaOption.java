@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
-import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.show.Paragraph;
@@ -51,14 +49,7 @@ public final class ViaOption {
       warnOfMissingCarriers(globals, checked);
       return;
     }
-    FileCheck.Via via =
-        checked
-            .via()
-            .orElseThrow(() ->
-                new Failure(
-                    Exit.USAGE,
-                    "this node runs an earlier release without --via",
-                    "upgrade it first"));
+    FileCheck.Via via = checked.via().orElseThrow();
     if (!via.carries().orElse(true)) {
       HintPrinter.print(
           globals,

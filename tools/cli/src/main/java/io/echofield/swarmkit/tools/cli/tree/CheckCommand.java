@@ -139,7 +139,7 @@ final class CheckCommand extends Subcommand {
         case HEALTH -> checkHealth(overview, agent);
         case SWARM -> checkSwarm(overview);
         case LEDGER -> checkLedger(overview);
-        case OUTBOX -> checkOutbox(overview, agent);
+        case OUTBOX -> checkOutbox(agent);
         case TASKS -> checkTasks(overview, agent);
       };
     } catch (Failure e) {
@@ -222,18 +222,11 @@ final class CheckCommand extends Subcommand {
             : "the ledger differs on " + String.join(", ", others));
   }
 
-  private int checkOutbox(Overview overview, AgentCalls agent) {
+  private int checkOutbox(AgentCalls agent) {
     List<OutboxList.Outbox> links =
         AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links();
-    // An agent before 0.4.0 does not say which links it counts, but none of them exceeds its total.
-    List<OutboxList.Outbox> counted =
-        links.stream()
-            .filter(link -> link.counted().orElse(link.owed() <= overview.owed()))
-            .toList();
-    long pending =
-        links.stream().anyMatch(link -> link.counted().isPresent())
-            ? counted.stream().mapToLong(OutboxList.Outbox::owed).max().orElse(0)
-            : overview.owed();
+    List<OutboxList.Outbox> counted = links.stream().filter(OutboxList.Outbox::counted).toList();
+    long pending = counted.stream().mapToLong(OutboxList.Outbox::owed).max().orElse(0);
     long oldest = counted.stream().mapToLong(link -> link.oldestS().orElse(0L)).max().orElse(0);
     State finalState = result.evaluate("owed", pending, "", State.OK);
     result.addData("oldest", oldest + "s;;;0");

@@ -150,7 +150,7 @@ class AskAgentScriptIT {
   }
 
   @Test
-  void theRefusalOfAnEarlierReleaseIsDropped() throws Exception {
+  void aRefusalIsDropped() throws Exception {
     register(OWN, "a");
     status = 400;
     assertThat(ask("status")).isEmpty();

@@ -336,18 +336,6 @@ class CommandParsingTest {
     assertThat(out()).isEqualTo("{\"id\":\"1\"}\n{\"id\":\"2\"}\n");
   }
 
-  @Test
-  void aListThatAnOldAgentDidNotFilterIsRefused() {
-    document = Map.of("schema", "x", "tasks", List.of(Map.of("id", "1")));
-    assertThat(run("task", "list", "--on", "van")).isEqualTo(Exit.USAGE);
-    assertThat(out()).isEmpty();
-    assertThat(err())
-        .isEqualTo(
-            "echofield: this agent does not support --on, --action and --search; update the"
-                + " agent\n");
-    assertThat(run("task", "list", "--status", "open")).isZero();
-  }
-
   @ParameterizedTest
   @CsvSource({"task list, tasks", "task history 3f2a, entries"})
   void aProgramGetsTheWholeList(String command, String field) throws IOException {
