@@ -28,10 +28,12 @@ import io.echofield.swarmkit.feature.upgrade.Installations;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.wire.records.Installation;
 import io.echofield.swarmkit.wire.v1.Note;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,6 +200,43 @@ class RecordsIT {
     assertThat(summaries(van)).contains("installation: 9");
     assertThat(installations(van)).isEmpty();
     await(WAIT).until(() -> ofBase.by(vanKey) == Sealing.NONE);
+  }
+
+  @Test
+  void aMemberThatIsKnownOnlyByItsRecordIsTooOldUntilItIsUpgradedOrRemoved() throws Exception {
+    Agent base = start("base");
+    ok(base, "swarm.create", Map.of("title", "North Sea"));
+    Agent van = join(base, start("van"));
+    await(WAIT).until(() -> recordTasks(van) == INSTALLATIONS);
+
+    declareVersion(van, 10, "0.3.0+1a2b");
+    await(WAIT).until(() -> !tooOld(base).isEmpty());
+    assertThat(tooOld(base))
+        .containsExactly("[van] you: van (0.3.0+1a2b) runs a release below 0.4.0.");
+    declareVersion(van, 11, "0.4.0");
+    await(WAIT).until(() -> tooOld(base).isEmpty());
+
+    declareVersion(van, 12, "0.3.0");
+    await(WAIT).until(() -> !tooOld(base).isEmpty());
+    ok(base, "swarm.remove", Map.of("node", "van"));
+    assertThat(tooOld(base)).isEmpty();
+  }
+
+  private static void declareVersion(Agent agent, int number, String version) {
+    byte[] record = Installation.newBuilder().setVersion(version).build().toByteArray();
+    String value = Base64.getUrlEncoder().withoutPadding().encodeToString(record);
+    client(agent)
+        .write(
+            SIGN.command(
+                Map.of(
+                    "type", "installation", "subject", "", "number", "" + number, "value", value)));
+  }
+
+  private static List<String> tooOld(Agent agent) {
+    return ok(agent, "overview", Map.of()).rows("problems").stream()
+        .filter(row -> row.get("code").equals("release-too-old"))
+        .map(row -> row.get("nodes") + " " + row.get("who") + ": " + row.get("what"))
+        .toList();
   }
 
   private static List<String> installations(Agent agent) {

@@ -118,6 +118,17 @@ final class OwnProblems {
   }
 
   private void addExternal(Reason reason) {
+    if (reason.fields().get("members") instanceof List<?> names) {
+      List<Problem.Machine> machines =
+          snapshot.peers().stream()
+              .filter(view -> view.author().map(node::nameOf).filter(names::contains).isPresent())
+              .map(snapshot::machine)
+              .toList();
+      if (!machines.isEmpty()) {
+        problems.add(new Problem(reason, machines));
+      }
+      return;
+    }
     if (!ProblemCode.endsByAck(reason.code().word())) {
       add(reason);
       return;

@@ -31,7 +31,8 @@ public final class Problems {
    * @param externalProblems problems of this node that its core does not know. One with the fields
    *     {@code node} and {@code reading} only adds details to the problem of that reading. One with
    *     {@code node}, {@code about} and {@code extent} is a problem of that member which {@code
-   *     ack} ends; its feature then stops reporting it.
+   *     ack} ends; its feature then stops reporting it. One with {@code members} is a problem of
+   *     the peers with those names.
    */
   public static List<Problem> of(NodeSnapshot snapshot, List<Reason> externalProblems) {
     Map<Boolean, List<Reason>> byHasReading =

@@ -19,6 +19,11 @@ public final class UpgradeModule extends FeatureModule {
     return new UpgradeFeature(node, host, keys);
   }
 
+  @ProvidesIntoSet
+  Feature oldMembers(FeatureContext node) {
+    return new OldMembersFeature(node);
+  }
+
   @Provides
   Sealing.Declared sealing(FeatureContext node) {
     return new Installations(node);
