@@ -138,7 +138,7 @@ final class PageScene {
   private Machine well(int i) {
     Random random = new Random(1_000L * i + 7);
     String name = name(i);
-    String version = name.equals("ws-04") ? "0.1.0" : build;
+    String version = name.equals("ws-04") ? "0.4.0" : build;
     Machine machine =
         new Machine(name, List.of(), Map.of("site", SITES.get(i % SITES.size())), version)
             .with("disk_free_pct", name.equals("barn-3") ? 16 : 30 + random.nextInt(60), OK)

@@ -48,11 +48,11 @@ class PageTableIT extends InLab {
       assertThat(browser.texts(".glance dd"))
           .satisfiesExactly(
               disk -> assertThat(disk).isEqualTo("barn-3 98%"),
-              build -> assertThat(build).isEqualTo("ws-04 0.1.0"),
+              build -> assertThat(build).isEqualTo("ws-04 0.4.0"),
               tasks -> assertThat(tasks).contains("van-2", "notify", "collect-diagnostics"),
               down -> assertThat(down).matches("van-1 \\d\\d:\\d\\d to \\d\\d:\\d\\d.*"));
       assertThat(browser.texts("td.c-build"))
-          .contains("older: 0.1.0")
+          .contains("older: 0.4.0")
           .noneMatch(version -> version.contains("+"));
       assertThat(browser.texts(".old .name")).contains("ship-aurora", "ship-petrel");
       assertThat(browser.texts("td.c-measured")).anyMatch(age -> age.matches("\\d+.h ago"));

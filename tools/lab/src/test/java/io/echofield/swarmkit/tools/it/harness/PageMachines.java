@@ -48,7 +48,7 @@ public final class PageMachines {
   public record Machine(
       String name, List<Reading> readings, Map<String, String> labels, String version) {
     public static Machine well(String name, Map<String, String> labels) {
-      return new Machine(name, List.of(), labels, "0.1.0");
+      return new Machine(name, List.of(), labels, "0.4.0");
     }
 
     /** Returns a copy with one more reading, or with another value of it. */
