@@ -85,7 +85,6 @@ public enum ProblemCode implements ProblemKind {
   SWARM_PAUSE_OVERDUE(OPERATOR),
   CLEANING_UNCONFIRMED(YOU),
   SCRIPT_NOT_RUN(YOU),
-  CONFIG_ERROR(YOU),
   DATA_UNPROTECTED(YOU),
 
   // Missing machines and broken links
