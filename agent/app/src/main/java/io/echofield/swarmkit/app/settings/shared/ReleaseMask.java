@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,15 +103,18 @@ final class ReleaseMask {
   }
 
   private static String toFlowStyle(Yaml value) {
-    if (value instanceof Yaml.Scalar scalar) {
-      Matcher signs = ESCAPED.matcher(scalar.text());
-      return '"'
-          + signs.replaceAll(sign -> Texts.format("\\\\U%08x", sign.group().codePointAt(0)))
-          + '"';
-    } else if (value instanceof Yaml.Items list) {
-      return list.items().stream().map(ReleaseMask::toFlowStyle).toList().toString();
-    }
-    return value instanceof Yaml.Mapping keys ? toFlowMapping(keys.entries().stream()) : "null";
+    return switch (value) {
+      case Yaml.Scalar scalar ->
+          '"'
+              + ESCAPED
+                  .matcher(scalar.text())
+                  .replaceAll(sign -> Texts.format("\\\\U%08x", sign.group().codePointAt(0)))
+              + '"';
+      case Yaml.Items list ->
+          list.items().stream().map(ReleaseMask::toFlowStyle).toList().toString();
+      case Yaml.Mapping keys -> toFlowMapping(keys.entries().stream());
+      case Yaml.Nothing _ -> "null";
+    };
   }
 
   /** What earlier releases may see of some top-level sections. */
