@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,7 +73,8 @@ class CompiledProgramsIT {
     java.environment().put("HOME", folder.toString());
     Process process = java.start();
     try {
-      boolean succeeded = process.waitFor(60, TimeUnit.SECONDS) && process.exitValue() == 0;
+      boolean succeeded =
+          Waits.awaitExit(process, Duration.ofSeconds(20)) && process.exitValue() == 0;
       assertThat(succeeded).as(Files.readString(errors)).isTrue();
       return Files.readString(output);
     } finally {
