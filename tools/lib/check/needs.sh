@@ -55,7 +55,7 @@ provide() {
         need xz xz-utils
         need_file /usr/share/i18n/locales/de_DE locales
         ;;
-      Releases) need xz xz-utils ;;
+      Releases) need git git ;;
       *) fail "tools/lib/check/needs.sh does not know the tag @Needs.$tag" ;;
     esac
   done

@@ -122,9 +122,7 @@ public final class Needs {
   @Tag(SYSTEM)
   public @interface Tools {}
 
-  /**
-   * Needs an earlier release: its classes from the test resources, or a build from Git's history.
-   */
+  /** Needs Git's history, from which it builds an earlier release. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("releases")

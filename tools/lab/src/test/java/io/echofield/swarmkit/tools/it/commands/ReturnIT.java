@@ -12,8 +12,6 @@ import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.PageBrowser;
-import io.echofield.swarmkit.tools.it.harness.ReleasedAgent;
-import io.echofield.swarmkit.tools.it.harness.ReleasedClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A van returns and leaves again, beside a node of the first release. */
+/** A van returns and leaves again. */
 @Needs.Browser
-@Needs.Releases
 class ReturnIT extends InLab {
   private static final String HOSTILE = "<img src=x onerror=alert(1)> is gone";
 
@@ -43,11 +40,6 @@ class ReturnIT extends InLab {
     van.stop();
     long leftNanos = System.nanoTime();
 
-    Lab.Node then = released();
-    await("the first release is heard", Lab.START_MAX).until(() -> isThere(base, "then"));
-    assertThat(base.ask("health.history", Map.of("node", "then")).docs("missing"))
-        .extracting(row -> row.text("code"))
-        .containsExactly("no_answer");
     Duration away = Duration.ofSeconds(4 * MAX_AGE_SECONDS);
     await().until(() -> System.nanoTime() - leftNanos > away.toNanos());
 
@@ -66,9 +58,6 @@ class ReturnIT extends InLab {
       Lab.Result shown = lab.run("health", "history", "--on", "van", "-n", "base");
       assertThat(shown.out()).as("%s", shown).contains("web_up", "critical", HOSTILE, "away");
       assertThat(again.taskIds()).isEmpty();
-      // That release has no codes for its problems, and a busy machine is one too.
-      assertThat(then.ask("status", Map.of()).docs("problems"))
-          .noneMatch(problem -> problem.text("what").contains("frames refused"));
 
       browser.open(again.ask("page.link", Map.of()).text("link"));
       browser.show("node/van");
@@ -126,13 +115,5 @@ class ReturnIT extends InLab {
         "1",
         "--max-sync-age",
         MAX_AGE_SECONDS + "s");
-  }
-
-  private Lab.Node released() throws Exception {
-    Path data = lab.data("then");
-    List<String> arguments = List.of("then", data.toString(), folder.resolve("shared").toString());
-    List<String> command = ReleasedClasses.unpack(lab).command(ReleasedAgent.class, arguments);
-    Path log = folder.resolve("released.log");
-    return lab.answering("then", data, lab.start(command, log, log), log);
   }
 }

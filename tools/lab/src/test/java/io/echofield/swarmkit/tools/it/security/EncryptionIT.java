@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.it.security;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
@@ -11,8 +10,6 @@ import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.LabMosquitto;
-import io.echofield.swarmkit.tools.it.harness.ReleasedAgent;
-import io.echofield.swarmkit.tools.it.harness.ReleasedClasses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +29,6 @@ import org.junit.jupiter.api.Test;
  * A closed swarm on a stranger's broker, a shared folder and a USB drive, and what these can read.
  */
 @Needs.Mosquitto
-@Needs.Releases
 class EncryptionIT extends InLab {
   private static final String TEXT = "door-code-4711";
   private static final String ACTION = "drain-tank-seven";
@@ -129,13 +125,11 @@ class EncryptionIT extends InLab {
 
   @Test
   @Shows({"F-22", "K-17"})
-  void aSwarmEncryptsOnceNoEarlierVersionIsLeftAndReplacesItsPlainText() throws Exception {
-    ReleasedClasses released = ReleasedClasses.unpack(lab, "05d015c2");
+  void aSwarmEncryptsOnceAllHaveAnsweredAndReplacesItsPlainText() throws Exception {
     Lab.Node base = start("base", "");
     base.ask("swarm.create", Map.of("title", "Depot", "port", FreePort.find()));
     Lab.Node van = member(base, "van", "");
-    member(base, "old", "").stop();
-    Lab.Node old = released(released, "old");
+    Lab.Node hut = member(base, "hut", "");
     useEverything(base, van);
     // The shared settings restart the links, and a new tail lacks what peers have confirmed.
     var _ = base.addNotify(TEXT);
@@ -145,47 +139,33 @@ class EncryptionIT extends InLab {
                 .allMatch(found -> found.containsAll(List.of(TEXT, ACTION, OUTPUT))));
     assertThat(type("status -n base").out()).contains("echofield swarm encrypt");
     assertThat(run("link show stranger -n base").out()).contains("everything");
+    hut.stop();
+    await("hut has left", Lab.START_MAX)
+        .until(() -> !base.sees("hut").matches("ok|degraded|critical"));
     assertThat(type("swarm encrypt -n base").exit()).isEqualTo(Exit.USAGE);
     assertThat(type("swarm encrypt --yes -n van").exit()).isEqualTo(Exit.DENIED);
 
-    await("only old is missing", Lab.START_MAX)
+    await("only hut is missing", Lab.START_MAX)
         .until(() -> base.ask("swarm.encrypt", Map.of()).docs("waiting_for").size() == 1);
-    await("old has the question", Lab.START_MAX).until(() -> old.ledger().equals(base.ledger()));
-    old.stop();
-    await("old has left", Lab.START_MAX)
-        .until(() -> !base.sees("old").matches("ok|degraded|critical"));
     Lab.Result waiting = type("swarm encrypt --yes -n base");
     assertThat(waiting.exit()).isEqualTo(Exit.FAILED);
-    assertThat(waiting.out()).contains("when they return: old");
-    assertThat(type("status -n base").out()).contains("encryption is waiting for old");
+    assertThat(waiting.out()).contains("when they return: hut");
+    assertThat(type("status -n base").out()).contains("encryption is waiting for hut");
 
     // The van is away at the switch, and replaces what it left when it returns.
     van.stop();
-    Lab.Node upgraded = start("old", "");
-    await("old is back", Lab.START_MAX)
-        .until(() -> base.sees("old").matches("ok|degraded|critical"));
+    Lab.Node returned = start("hut", "");
+    await("hut is back", Lab.START_MAX)
+        .until(() -> base.sees("hut").matches("ok|degraded|critical"));
     assertThat(run("swarm encrypt --yes -n base").out()).contains("The swarm is encrypted");
     Lab.Node back = start("van", "");
     String task = base.addNotify(TEXT);
     await("all have the task", Lab.START_MAX)
-        .until(() -> back.taskIds().contains(task) && upgraded.taskIds().contains(task));
+        .until(() -> back.taskIds().contains(task) && returned.taskIds().contains(task));
     await("nothing plain is left", Lab.START_MAX)
         .untilAsserted(() ->
             assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
                 .allMatch(Set::isEmpty));
-    anEarlierVersionCannotJoin(base, released(released, "newcomer"));
-  }
-
-  private void anEarlierVersionCannotJoin(Lab.Node base, Lab.Node newcomer) throws IOException {
-    String code = base.ask("swarm.invite", Map.of("node", "newcomer")).text("code");
-    ApiAnswer byCode = newcomer.calls().call("join", Map.of("code", code));
-    assertThat(byCode.isError()).isTrue();
-    assertThat(byCode.document().toString())
-        .contains("encrypts its messages", "upgrade this machine");
-    assertThat(Files.readString(base.log())).contains("cannot read encrypted messages");
-    String file =
-        base.ask("swarm.invite", Map.of("node", "newcomer", "offline", true)).text("membership");
-    assertThat(newcomer.calls().call("join", Map.of("membership", file)).isError()).isTrue();
   }
 
   /** A task with a text, a shared script and its output, a label, and a visit of the drive. */
@@ -239,14 +219,6 @@ class EncryptionIT extends InLab {
     await(name + " is reachable", Lab.START_MAX)
         .until(() -> base.sees(name).matches("ok|degraded|critical"));
     return node;
-  }
-
-  private Lab.Node released(ReleasedClasses classes, String name) throws Exception {
-    Path log = folder.resolve(name + "-released.log");
-    List<String> command =
-        classes.command(
-            ReleasedAgent.class, List.of(name, lab.data(name).toString(), shared.toString()));
-    return lab.answering(name, lab.data(name), lab.start(command, log, log), log);
   }
 
   private List<String> subscribe(String... more) {

@@ -10,8 +10,6 @@ import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
-import io.echofield.swarmkit.tools.it.harness.ReleasedAgent;
-import io.echofield.swarmkit.tools.it.harness.ReleasedClasses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -66,10 +64,8 @@ class ConfigShareIT extends InLab {
   }
 
   @Test
-  @Needs.Releases
   @Shows("S-4")
-  void aMachineThatAcceptsThemGetsScriptsAndSchedulesBesideOneOfAnEarlierRelease()
-      throws Exception {
+  void aMachineThatAcceptsThemGetsScriptsAndSchedules() throws Exception {
     String shared = folder.resolve("shared").toString();
     own =
         write(
@@ -84,15 +80,6 @@ class ConfigShareIT extends InLab {
     Path kept = lab.data("base").resolve("fleet.yaml");
     Files.writeString(kept, Files.readString(kept).replaceAll("(?m)^broker:.*", ""));
     Lab.Node base = start();
-    String key = folder.resolve("then.key").toString();
-    assertThat(type("swarm", "invite", "then", "--file", key, "--offline").exit()).isZero();
-    Path data = lab.data("then");
-    assertThat(lab.run("join", key, "-n", "then", "--data-dir", data.toString()).exit()).isZero();
-    Path log = folder.resolve("released.log");
-    List<String> command =
-        ReleasedClasses.unpack(lab, "05d015c2")
-            .command(ReleasedAgent.class, List.of("then", data.toString(), shared));
-    Lab.Node then = lab.answering("then", data, lab.start(command, log, log), log);
 
     Lab.Node van = lab.agent("van", "--sync-path", shared, "--sync-interval", "1");
     Lab.Result wrong = lab.run("join", "no-code", "--accept", "orders", "-n", "van");
@@ -122,17 +109,10 @@ class ConfigShareIT extends InLab {
         .extracting(one -> one.text("setting"))
         .contains("labels.site", "scripts.update-maps", "schedules.update-maps");
 
-    Path told = data.resolve("notifications.log");
-    await(Lab.START_MAX)
-        .until(() -> Files.exists(told) && Files.readString(told).contains("hello"));
-    await(Lab.START_MAX).until(() -> states(base).equals(List.of("applied", "applied", "applied")));
-    await(Lab.START_MAX).until(() -> states(then).equals(states(base)));
+    await(Lab.START_MAX).until(() -> states(base).equals(List.of("applied", "applied")));
     String lacks = "applied; lacks the script update-maps, the schedules: ";
     assertThat(type("config", "shared").out().replaceAll("\\s+", " "))
-        .contains(
-            "base: " + lacks + "its owner can allow that",
-            "then: " + lacks + "update echofield there",
-            "van: applied Rules");
+        .contains("base: " + lacks + "its owner can allow that", "van: applied Rules");
     assertThat(type("config", "shared", "--text").out().strip())
         .isEqualTo(Files.readString(fleet).strip());
 

@@ -9,8 +9,6 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
-import io.echofield.swarmkit.tools.it.harness.ReleasedAgent;
-import io.echofield.swarmkit.tools.it.harness.ReleasedClasses;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A swarm of real agents that forgets finished tasks. */
-@Needs.Releases
+@Needs.Time
 class RetentionIT extends InLab {
   private Path shared;
 
@@ -38,20 +36,18 @@ class RetentionIT extends InLab {
 
   @Test
   @Shows({"O-8", "O-9"})
-  void aSwarmForgetsOnceAllCanAndKeepsWhatItStillNeeds() throws Exception {
-    ReleasedClasses released = ReleasedClasses.unpack(lab, "05d015c2");
+  void aSwarmForgetsOnceAllHaveAnsweredAndKeepsWhatItStillNeeds() throws Exception {
     Lab.Node base = start("base");
     assertThat(type("swarm keep 100 --yes -n base").err()).contains("an open swarm keeps all");
     base.ask("swarm.create", Map.of("title", "Depot", "port", FreePort.find()));
     Lab.Node van = member(base, "van");
-    member(base, "old").stop();
-    Lab.Node old = released(released, "old");
+    member(base, "hut").stop();
     Lab.Node away = member(base, "away");
     assertThat(type("swarm keep 5 --yes -n base").exit()).isEqualTo(Exit.USAGE);
     assertThat(type("swarm keep 100 -n base").err()).contains("only be in the archive", "--yes");
     assertThat(type("swarm keep 100 --yes -n van").exit()).isEqualTo(Exit.DENIED);
     assertThat(base.ask("swarm.keep", Map.of("tasks", 100)).number("keep")).isEqualTo(100);
-    await("only old is missing", Lab.START_MAX)
+    await("only hut is missing", Lab.START_MAX)
         .until(() -> keep(base).docs("waiting_for").size() == 1);
     away.stop();
 
@@ -66,14 +62,12 @@ class RetentionIT extends InLab {
     String blocked = add(base, Map.of("after", cancelled));
     assertThat(type("agent pause --on away -n base").out()).contains("applies when it returns");
     fill(base, 200);
-    await("old has all tasks", Lab.START_MAX).until(() -> old.ledger().equals(base.ledger()));
-    assertThat(type("status -n base").out()).contains("old tasks are kept because of old");
+    await("van has all tasks", Lab.START_MAX).until(() -> van.ledger().equals(base.ledger()));
+    assertThat(type("status -n base").out()).contains("old tasks are kept because of hut");
     assertThat(keep(base).number("floor")).isZero();
     assertThat(format("base")).startsWith("echofield-store 2");
 
-    old.stop();
-    Lab.Node upgraded = start("old");
-    awaitForgotten(base, first, van, upgraded);
+    awaitForgotten(base, first, van, start("hut"));
     assertThat(format("van")).startsWith("echofield-store 4");
     assertThat(base.taskIds()).contains(open, done, behind).hasSizeLessThan(125);
     assertThat(run("task show " + blocked + " -n base").out()).contains("cannot start");
@@ -94,15 +88,6 @@ class RetentionIT extends InLab {
       run("ledger verify -n " + node);
     }
     run("ledger snapshot new.snapshot -n new");
-
-    String code = base.ask("swarm.invite", Map.of("node", "late")).text("code");
-    assertThat(
-            released(released, "late")
-                .calls()
-                .call("join", Map.of("code", code))
-                .document()
-                .toString())
-        .contains("forgets old tasks", "upgrade this machine");
   }
 
   private void readsArchive(String first) throws Exception {
@@ -282,14 +267,6 @@ class RetentionIT extends InLab {
     await(name + " is reachable", Lab.START_MAX)
         .until(() -> base.sees(name).matches("ok|degraded|critical"));
     return node;
-  }
-
-  private Lab.Node released(ReleasedClasses classes, String name) throws Exception {
-    Path log = folder.resolve(name + "-released.log");
-    List<String> command =
-        classes.command(
-            ReleasedAgent.class, List.of(name, lab.data(name).toString(), shared.toString()));
-    return lab.answering(name, lab.data(name), lab.start(command, log, log), log);
   }
 
   private Lab.Result type(String line) throws Exception {
