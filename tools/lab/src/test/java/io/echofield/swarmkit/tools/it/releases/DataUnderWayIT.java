@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.Test;
 /**
  * A station without a link, its van and the base change between the previous release and today's
  * program during each journey. So each release continues from the other's state, and unloads the
- * parcels and receipts that the other has left on the van and on a drive. Each rollback is
- * announced, so these are not sealed; {@link SealedParcelsIT} shows the other case.
+ * parcels and receipts that the other has left on the van and on a drive. Each release also seals
+ * for the other.
  */
 @Needs.Releases
 @Needs.Mosquitto
@@ -40,7 +41,14 @@ class DataUnderWayIT extends WithEarlierRelease {
   /** More than the van takes. */
   private static final int LARGE_BYTES = 21_000_000;
 
+  /** Less than any part of a large file, and more than all small files together. */
+  private static final int PART_BYTES_MIN = 1_000_000;
+
   private static final String LOG = "growing.log";
+
+  // How the label of a parcel on a van names its shipment, with or without a seal.
+  private static final Pattern CAMERA = Pattern.compile("collect[/.]camera");
+  private static final Pattern PUT = Pattern.compile("task[/.]\\p{XDigit}{8}");
 
   private int basePort;
   private int stationPort;
@@ -48,11 +56,8 @@ class DataUnderWayIT extends WithEarlierRelease {
   private Path program;
   private Lab.Node base;
   private Lab.Node station;
+  private List<Path> onVanAtItsStart;
   private final List<String> messages = new ArrayList<>();
-
-  DataUnderWayIT() {
-    super(PreviousReleaseIT.RELEASE);
-  }
 
   @Test
   @Gate
@@ -120,16 +125,16 @@ class DataUnderWayIT extends WithEarlierRelease {
         .until(() -> {
           insertDrive(station);
           return parcels(folder.resolve("drive")).stream()
-              .anyMatch(parcel -> parcel.length() > SMALL_BYTES);
+              .anyMatch(parcel -> parcel.toFile().length() > SMALL_BYTES);
         });
 
     record(trip + "-van.jpg", SMALL_BYTES);
     publish();
     awaitWaitingMessages(2);
     Lab.Node van = startVanAt(stationPort);
-    awaitOnVan(trip + "-van.jpg", true);
+    awaitLoaded(CAMERA, 2 * SMALL_BYTES);
     record(trip + ".mp4", LARGE_BYTES);
-    awaitOnVan(trip + ".mp4", true);
+    awaitLoaded(CAMERA, PART_BYTES_MIN);
     van.stop();
     String renamed = trip + "-renamed.txt";
     Files.copy(Files.move(camera(trip + "-draft.txt"), camera(renamed)), original(renamed));
@@ -156,12 +161,13 @@ class DataUnderWayIT extends WithEarlierRelease {
     Lab.Node van = startVanAt(basePort);
     takeFromBase(trip + "-van.jpg");
     awaitMessagesExceptLast(1);
-    awaitOnVan(trip + ".mp4", false);
+    awaitUnloaded(CAMERA);
     assertThat(collected(trip + ".mp4")).doesNotExist();
     put(trip + "-van.tar", LARGE_BYTES);
-    awaitOnVan(trip + "-van.tar", true);
+    awaitLoaded(PUT, PART_BYTES_MIN);
     awaitEqual(base, van);
     van.stop();
+    assertLoadIsSealed();
   }
 
   /** Each receipt releases what its carrier has delivered, and no more. */
@@ -179,16 +185,17 @@ class DataUnderWayIT extends WithEarlierRelease {
     Lab.Node van = startVanAt(stationPort);
     awaitConfirmed(trip + "-van.jpg", waitingBytes - 2 * SMALL_BYTES);
     awaitWaitingMessages(1);
-    awaitOnVan(trip + "-van.tar", false);
-    awaitOnVan(trip + ".mp4", true);
+    awaitUnloaded(PUT);
+    awaitLoaded(CAMERA, PART_BYTES_MIN);
     van.stop();
+    assertLoadIsSealed();
     assertThat(folder.resolve("maps/" + trip + "-van.tar")).doesNotExist();
   }
 
   private void assertLateCarriersRepeatNothing() throws Exception {
     insertDrive(base);
     Lab.Node van = startVanAt(basePort);
-    awaitOnVan("second.mp4", false);
+    awaitUnloaded(CAMERA);
     van.stop();
     publish();
     awaitMessagesExceptLast(0);
@@ -217,7 +224,7 @@ class DataUnderWayIT extends WithEarlierRelease {
     publish();
     await(Lab.START_MAX)
         .untilAsserted(() -> assertThat(storedMessages()).contains(messages.getLast()));
-    assertThat(storedMessages()).contains("level-0", "level-1").doesNotHaveDuplicates();
+    assertThat(storedMessages()).containsExactlyInAnyOrderElementsOf(messages);
     assertThat(base.ask("file.list", Map.of()).docs("sources")).noneMatch(row -> row.has("losses"));
   }
 
@@ -244,13 +251,14 @@ class DataUnderWayIT extends WithEarlierRelease {
     program = then;
     startBaseAndStation("");
     base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
-    Lab.Node van = startMachine("van", "");
+    Lab.Node van = startMachine(program, "van", "");
     for (Lab.Node node : List.of(van, station)) {
       String membership =
           base.ask("swarm.invite", Map.of("node", node.name(), "offline", true)).text("membership");
       node.ask("join", Map.of("membership", membership));
     }
     van.stop();
+    skipFirstWaitOfVan();
     for (Lab.Node node : List.of(base, station)) {
       type(now, "sync inbox " + folder.resolve(node.name() + "-usb") + " -n " + node.name());
     }
@@ -261,15 +269,13 @@ class DataUnderWayIT extends WithEarlierRelease {
     base.stop();
     assertNoFileIsLost();
     program = next;
-    for (String name : next.equals(now) ? List.of("base", "station") : List.<String>of()) {
-      Files.createFile(lab.data(name).resolve("downgrade"));
-    }
     startBaseAndStation(stationLinks);
   }
 
   private void startBaseAndStation(String stationLinks) throws IOException {
-    station =
-        startMachine(
+    Supplier<Lab.Node> starting =
+        launchMachine(
+            program,
             "station",
             """
             http: {links: '127.0.0.1:%s'}
@@ -282,6 +288,7 @@ class DataUnderWayIT extends WithEarlierRelease {
                 + stationLinks);
     base =
         startMachine(
+            program,
             "base",
             """
             http: {links: '127.0.0.1:%s'}
@@ -289,19 +296,16 @@ class DataUnderWayIT extends WithEarlierRelease {
             collected: {broker: hub, folder: '%s'}
             """
                 .formatted(basePort, broker.port(), folder.resolve("collected")));
+    station = starting.get();
   }
 
   private Lab.Node startVanAt(int port) throws IOException {
-    return startMachine("van", "accept: {carry: 20MB}\n" + linkTo(port));
+    onVanAtItsStart = onVan();
+    return startMachine(program, "van", "accept: {carry: 20MB}\n" + linkTo(port));
   }
 
   private static String linkTo(int port) {
     return "links: [{name: near, http: 'http://127.0.0.1:" + port + "'}]\n";
-  }
-
-  private Lab.Node startMachine(String name, String config) throws IOException {
-    return start(
-        program, name, " --config " + Files.writeString(folder.resolve(name + ".yaml"), config));
   }
 
   private void insertDrive(Lab.Node node) throws IOException {
@@ -312,29 +316,57 @@ class DataUnderWayIT extends WithEarlierRelease {
     Files.move(mounted, folder.resolve("drive"));
   }
 
-  /** Without a seal, the parcels on a van show the lines of {@link #write}. */
-  private void awaitOnVan(String name, boolean expected) {
-    await("the van has a part of " + name + ": " + expected, Lab.START_MAX)
+  private void awaitLoaded(Pattern shipment, int bytesMin) {
+    await("the van has loaded " + bytesMin + " bytes of " + shipment, Lab.START_MAX)
         .ignoreException(NoSuchFileException.class)
-        .until(() ->
-            parcels(lab.data("van").resolve("carry/van")).stream()
-                    .anyMatch(parcel -> parcel.contains(" of " + name + "\n"))
-                == expected);
+        .until(() -> bytesOf(shipment, loadedAtThisStop()) >= bytesMin);
   }
 
-  /** Returns the beginning of each parcel. */
-  private static List<String> parcels(Path carrier) throws IOException {
-    List<String> contents = new ArrayList<>();
+  private void awaitUnloaded(Pattern shipment) {
+    await("the van has no part of a large file in " + shipment, Lab.START_MAX)
+        .ignoreException(NoSuchFileException.class)
+        .until(() -> bytesOf(shipment, onVan()) < PART_BYTES_MIN);
+  }
+
+  /** Without a seal, a parcel would show the lines of {@link #write}. */
+  private void assertLoadIsSealed() throws IOException {
+    for (Path parcel : loadedAtThisStop()) {
+      assertThat(endOf(parcel)).contains("sealed/").doesNotContainPattern("[0-9] of \\S+\n");
+    }
+  }
+
+  private List<Path> loadedAtThisStop() throws IOException {
+    return onVan().stream().filter(parcel -> !onVanAtItsStart.contains(parcel)).toList();
+  }
+
+  private List<Path> onVan() throws IOException {
+    return parcels(lab.data("van").resolve("carry/van"));
+  }
+
+  private static List<Path> parcels(Path carrier) throws IOException {
+    List<Path> parcels = new ArrayList<>();
     for (Path subfolder : FolderListing.orEmpty(carrier)) {
       if (Files.isDirectory(subfolder)) {
-        for (Path parcel : FolderListing.of(subfolder, "*.parcel")) {
-          try (InputStream in = Files.newInputStream(parcel)) {
-            contents.add(new String(in.readNBytes(2 * SMALL_BYTES), ISO_8859_1));
-          }
-        }
+        parcels.addAll(FolderListing.of(subfolder, "*.parcel"));
       }
     }
-    return contents;
+    return parcels;
+  }
+
+  private static long bytesOf(Pattern shipment, List<Path> parcels) throws IOException {
+    long bytes = 0;
+    for (Path parcel : parcels) {
+      bytes += shipment.matcher(endOf(parcel)).find() ? Files.size(parcel) : 0;
+    }
+    return bytes;
+  }
+
+  /** Returns the last of a parcel's content, and its label. */
+  private static String endOf(Path parcel) throws IOException {
+    try (InputStream in = Files.newInputStream(parcel)) {
+      in.skipNBytes(Math.max(0, Files.size(parcel) - 20_000));
+      return new String(in.readAllBytes(), ISO_8859_1);
+    }
   }
 
   private static Path write(Path file, int bytes) throws IOException {
@@ -391,15 +423,11 @@ class DataUnderWayIT extends WithEarlierRelease {
     }
   }
 
-  /** The previous release deletes a file on its first receipt, and this one on the second. */
+  /** A file is deleted only on its second receipt. */
   private void awaitConfirmed(String name, long waitingBytesMax) {
-    if (program.equals(then)) {
-      awaitDeleted(name);
-    } else {
-      await(name + " is confirmed", Lab.START_MAX)
-          .until(() -> waitingCameraBytes() <= waitingBytesMax);
-      assertThat(camera(name)).exists();
-    }
+    await(name + " is confirmed", Lab.START_MAX)
+        .until(() -> waitingCameraBytes() <= waitingBytesMax);
+    assertThat(camera(name)).exists();
   }
 
   private long waitingCameraBytes() throws IOException {

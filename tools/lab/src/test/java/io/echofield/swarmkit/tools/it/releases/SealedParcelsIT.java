@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A van is searched on its way home: before and after the base goes back to 0.3.0. */
+/** One release seals for the other, and the van is searched on its way home. */
 @Needs.Releases
 class SealedParcelsIT extends WithEarlierRelease {
   private static final String CONTENT = "an eagle on its nest\n";
@@ -26,21 +26,21 @@ class SealedParcelsIT extends WithEarlierRelease {
   private final int stationPort = FreePort.find();
   private Path vanProgram;
 
-  SealedParcelsIT() throws IOException {
-    super(PreviousReleaseIT.RELEASE);
-  }
+  SealedParcelsIT() throws IOException {}
 
-  @ParameterizedTest(name = "the van has the earlier release: {0}")
+  @ParameterizedTest(name = "the station has the earlier release: {0}")
   @ValueSource(booleans = {false, true})
   @Shows({"Y-32", "Y-33"})
-  void aVanRevealsNothingUntilTheBaseSaysThatItHasGoneBack(boolean isVanEarlier) throws Exception {
-    vanProgram = isVanEarlier ? then : now;
+  void aVanRevealsNothingAndEitherReleaseOpensItsParcels(boolean isStationEarlier)
+      throws Exception {
+    Path stationProgram = isStationEarlier ? then : now;
+    vanProgram = isStationEarlier ? now : then;
     Files.createDirectory(folder.resolve("camera"));
-    Lab.Node base = startBase(now);
+    Lab.Node base = startBase(vanProgram);
     base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
     Lab.Node station =
         startMachine(
-            now,
+            stationProgram,
             "station",
             "http: {links: '127.0.0.1:%s'}\ncollect: [{folder: '%s', settle: 1s}]\n"
                 .formatted(stationPort, folder.resolve("camera")));
@@ -51,6 +51,7 @@ class SealedParcelsIT extends WithEarlierRelease {
       node.ask("join", Map.of("membership", membership));
     }
     van.stop();
+    skipFirstWaitOfVan();
     sync(base, basePort);
     sync(station, stationPort);
 
@@ -59,16 +60,9 @@ class SealedParcelsIT extends WithEarlierRelease {
     deliver("first.jpg");
 
     load("second.jpg", 3);
-    Files.createFile(lab.data("base").resolve("downgrade"));
-    base.stop();
-    base = startBase(then);
-    sync(base, basePort);
     assertThat(loot()).doesNotContain("second.jpg", CONTENT);
-
-    Lab.Node back = startVanAt(stationPort);
-    await("it is loaded again, without a seal", Lab.START_MAX).until(() -> parcelsOf(3) == 2);
-    back.stop();
-    assertThat(loot()).contains("second.jpg", CONTENT);
+    base.stop();
+    var _ = startBase(stationProgram);
     deliver("second.jpg");
   }
 
@@ -127,10 +121,5 @@ class SealedParcelsIT extends WithEarlierRelease {
         vanProgram,
         "van",
         "accept: {carry: 20MB}\nlinks: [{name: near, http: 'http://127.0.0.1:" + port + "'}]\n");
-  }
-
-  private Lab.Node startMachine(Path program, String name, String config) throws IOException {
-    return start(
-        program, name, " --config " + Files.writeString(folder.resolve(name + ".yaml"), config));
   }
 }
