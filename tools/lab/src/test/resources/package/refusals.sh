@@ -13,6 +13,7 @@ config=/etc/echofield/service.yaml
 drop_in=/etc/systemd/system/echofield.service.d/own.conf
 previous=0.4.0+20261231000000.aaaaaaaaaaaa
 new=0.5.0~20270101000000.bbbbbbbbbbbb
+mark=$'\xef\xbb\xbf'
 # 0.4.0 starts with this error.
 tolerated="notices: {to: 'http://127.0.0.1/\$MY_HOOK'}"
 
@@ -103,6 +104,12 @@ begin_with $previous "{$tolerated," '  "max_sync_age_seconds": 600, health_inter
 refuses by_apt "$config:1:16: " "$config:2:3: unknown key \`max_sync_age_seconds\`; use sync.max_age" \
   'use health.interval' 'use sync.interval' 'then install again'
 
+step 'so are encodings that only 0.4.0 reads'
+begin_with $previous "$mark# first" "${mark}node_id: van"
+refuses by_dpkg_agent_first "stays:"$'\n'"$config:2:1: a byte order mark"
+iconv -t UTF-16LE <<<'node_id: van' >$config
+refuses by_dpkg_agent_first 'save it as UTF-8'
+
 step 'the errors do not block a guard or the way back'
 ECHOFIELD_GUARDED=yes installs by_dpkg
 begin_with 0.6.0 "$tolerated"
@@ -112,7 +119,7 @@ step 'a file that the service would start with is accepted'
 install -g of-unit -m 640 /dev/null $config
 printf '%s\n' '[Service]' SupplementaryGroups=of-unit >$drop_in
 systemctl daemon-reload
-begin_with $previous '# sync_interval_seconds: 5' 'labels:' '  health_interval_seconds: max_sync_age_seconds' \
+begin_with $previous "$mark# sync_interval_seconds: 5" 'labels:' '  health_interval_seconds: max_sync_age_seconds' \
   'schedules: [{do: reboot, every: 24h}]'
 installs by_dpkg_agent_first
 
