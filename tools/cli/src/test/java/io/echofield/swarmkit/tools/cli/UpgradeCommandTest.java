@@ -208,7 +208,10 @@ class UpgradeCommandTest {
     agent.answers("task.check", "{\"nodes\":[\"base\"]}");
     agent.answers(
         "task.show",
-        "{\"task\":{\"status\":\"done\",\"counts\":{\"done\":1}},\"machines\":[{\"node\":\"base\"}]}");
+        """
+        {"task":{"id":"%s","status":"done","counts":{"done":1}},"machines":[{"node":"base"}]}
+        """
+            .formatted(ID));
 
     assertThat(agent.run("upgrade", main, broker, "--on", "base", "-o", "json", option)).isZero();
 
