@@ -43,41 +43,38 @@
     <!-- The names of local variables would add 1 MB to the package. For a debugger, add ",vars". -->
     <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
 
-    <!-- libraries -->
+    <!--
+      Libraries, each at its latest release. The exceptions are the latest of an older line: JUnit 5, which the
+      product's first users chose, and Guice 6, Netty 4.1 and Jackson 2, as long as HiveMQ needs them.
+    -->
     <protobuf.version>4.37.1</protobuf.version>
-    <!-- Guice 7 breaks the embedded broker. -->
     <guice.version>6.0.0</guice.version>
     <paho.version>1.2.5</paho.version>
     <jmdns.version>3.6.6</jmdns.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <mapdb.version>3.1.0</mapdb.version>
     <lz4.version>1.17.1</lz4.version>
-    <!-- MapDB accepts only Kotlin 1.9, and Eclipse Collections up to 10. -->
-    <kotlin.version>1.9.25</kotlin.version>
-    <jetbrains-annotations.version>13.0</jetbrains-annotations.version>
-    <eclipse-collections.version>10.4.0</eclipse-collections.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
+    <eclipse-collections.version>13.0.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jackson.version>2.23.1</jackson.version>
-    <!-- HiveMQ is built for Netty 4.1. -->
     <netty.version>4.1.142.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <!-- Patch releases only: broker-embed uses HiveMQ's internal classes. -->
-    <hivemq.version>2025.5</hivemq.version>
+    <!-- broker-embed uses HiveMQ's internal classes: compare their sources before you change this. -->
+    <hivemq.version>2026.6</hivemq.version>
+    <!-- HiveMQ names 4.58.0, which Maven cannot fetch. It uses nothing that this one lacks. -->
+    <hivemq-sdk.version>4.57.0</hivemq-sdk.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-
-    <!-- The version that Guava brings. -->
-    <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <!-- A baseline in benchmarks. -->
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
 
     <!-- tests -->
-    <!-- JUnit 6 has another parser for @CsvSource, which some 200 test classes use. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
@@ -250,7 +247,6 @@
         <artifactId>kotlin-stdlib</artifactId>
         <version>${kotlin.version}</version>
       </dependency>
-      <!-- The version that Kotlin brings and that is shipped; libraries of tests ask for another. -->
       <dependency>
         <groupId>org.jetbrains</groupId>
         <artifactId>annotations</artifactId>
@@ -274,7 +270,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>${error-prone-annotations.version}</version>
+        <version>${error-prone.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
@@ -302,25 +298,20 @@
         <version>${hivemq.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.hivemq</groupId>
+        <artifactId>hivemq-extension-sdk</artifactId>
+        <version>${hivemq-sdk.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
       </dependency>
-      <!-- The broker and Testcontainers share these. One version, so that the list of licences names what is shipped. -->
+      <!-- The broker and Testcontainers share it. One version, so that the list of licences names what is shipped. -->
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
         <version>${commons-io.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna-platform</artifactId>
-        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>
@@ -564,7 +555,6 @@
                   <bannedDependencies>
                     <searchTransitive>true</searchTransitive>
                     <excludes>
-                      <!-- Guice 7 breaks the embedded broker. -->
                       <exclude>com.google.inject:guice:[7,)</exclude>
                       <!-- One logging back end. -->
                       <exclude>log4j:log4j</exclude>

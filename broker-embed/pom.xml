@@ -21,7 +21,12 @@
       <groupId>com.hivemq</groupId>
       <artifactId>hivemq-community-edition-embedded</artifactId>
       <exclusions>
-        <!-- An old version with vulnerabilities. Only the backups of Xodus use it, and the broker makes none. -->
+        <!-- Named below. -->
+        <exclusion>
+          <groupId>com.hivemq</groupId>
+          <artifactId>hivemq-extension-sdk</artifactId>
+        </exclusion>
+        <!-- Only the backups of Xodus use it, and the broker makes none. -->
         <exclusion>
           <groupId>org.apache.commons</groupId>
           <artifactId>commons-compress</artifactId>
@@ -37,6 +42,10 @@
       The broker asks for other versions of these. Named here, the versions that are tested with it also reach
       projects that depend on this module: they do not inherit what the parent pins.
     -->
+    <dependency>
+      <groupId>com.hivemq</groupId>
+      <artifactId>hivemq-extension-sdk</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.eclipse.collections</groupId>
       <artifactId>eclipse-collections</artifactId>

@@ -110,11 +110,11 @@ final class LibraryPacker {
     }
   }
 
-  /** Keeps the licences too, but not the signature and the manifest with its checksums. */
+  /** Keeps the licences too, but not the module descriptor, the signature and the manifest. */
   private static Map<String, byte[]> reachablePart(Map<String, byte[]> jar, Reachable reachable) {
     Map<String, byte[]> kept = new LinkedHashMap<>();
     jar.forEach((name, bytes) -> {
-      if (!name.contains("/") || name.startsWith("META-INF/maven/")) {
+      if ((!name.contains("/") && !name.endsWith(CLASS)) || name.startsWith("META-INF/maven/")) {
         kept.put(name, bytes);
       } else if (reachable.classes.containsKey(name)) {
         kept.put(relocate(name), relocate(reachable.shrink(name)));

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import com.google.inject.Injector;
 import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.bootstrap.ClientState;
+import com.hivemq.bootstrap.netty.NettyConfiguration;
 import com.hivemq.embedded.EmbeddedHiveMQ;
 import com.hivemq.mqtt.handler.connect.MessageBarrier;
 import com.hivemq.mqtt.topic.SubscriberWithIdentifiers;
@@ -91,13 +92,15 @@ final class BrokerInternals {
   }
 
   /**
-   * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
-   * if the JVM permits.
+   * Looks up HiveMQ's internal components, and installs {@link LoginBarrier}. Also installs {@link
+   * QueuedPayloads} in the client queues if the JVM permits.
    */
   static BrokerInternals of(EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod)
       throws BrokerException {
     try {
       Injector parts = injector(broker);
+      LoginBarrier.installForListeners(
+          parts.getInstance(NettyConfiguration.class).getParentEventLoopGroup());
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
       ChannelGroup channels = parts.getInstance(ChannelGroup.class);
       HeapLimit heap = new HeapLimit(channels);

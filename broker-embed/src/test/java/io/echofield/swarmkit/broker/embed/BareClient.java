@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BareClient implements AutoCloseable {
   private final Socket socket = new Socket();
   private final DataInputStream in;
+  private final int level;
   private final byte[] noProperties;
   private int packetId;
 
@@ -35,23 +36,32 @@ final class BareClient implements AutoCloseable {
    * @param will the topic of a retained will; empty for none
    */
   BareClient(int port, int level, String user, String clientId, String will) throws IOException {
+    this(port, level);
+    write(connect(user, clientId, will));
+    assertThat(read(0x20)[1]).as("code of CONNACK").isZero();
+  }
+
+  /** Opens the connection, but sends nothing. */
+  BareClient(int port, int level) throws IOException {
+    this.level = level;
     socket.setReceiveBufferSize(65_536);
     socket.setTcpNoDelay(true);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     socket.setSoTimeout((int) Waits.ampleTimeout().toMillis());
     in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     noProperties = new byte[level - 4];
-    write(
-        packet(
-            0x10,
-            text("MQTT"),
-            new byte[] {(byte) level, (byte) (will.isEmpty() ? 0xc0 : 0xe4), 0, 0},
-            noProperties,
-            text(clientId),
-            will.isEmpty() ? new byte[0] : join(noProperties, text(will), text("gone")),
-            text(user),
-            text(BrokerClients.toolPassword(user))));
-    assertThat(read(0x20)[1]).as("code of CONNACK").isZero();
+  }
+
+  byte[] connect(String user, String clientId, String will) {
+    return packet(
+        0x10,
+        text("MQTT"),
+        new byte[] {(byte) level, (byte) (will.isEmpty() ? 0xc0 : 0xe4), 0, 0},
+        noProperties,
+        text(clientId),
+        will.isEmpty() ? new byte[0] : join(noProperties, text(will), text("gone")),
+        text(user),
+        text(BrokerClients.toolPassword(user)));
   }
 
   /** Returns whether the broker has granted the subscription. */

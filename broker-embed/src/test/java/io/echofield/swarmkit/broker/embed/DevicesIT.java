@@ -75,6 +75,23 @@ class DevicesIT {
     }
   }
 
+  @ParameterizedTest(name = "protocol level {0}, QoS {1}, DISCONNECT {2}")
+  @CsvSource({"4,0,true", "4,1,true", "5,0,true", "5,1,true", "4,0,false", "5,1,false"})
+  void aModemThatSendsItsWholeConnectionAtOnceDelivers(int level, int qos, boolean disconnects)
+      throws Exception {
+    String topic = "t/modem" + level + qos + disconnects + "/allowed";
+    try (BareClient reader = reader(topic)) {
+      try (BareClient device = new BareClient(port, level)) {
+        device.write(
+            BareClient.join(
+                device.connect("any", topic, ""),
+                device.message(topic, 7, qos, false),
+                disconnects ? BareClient.packet(0xe0) : new byte[0]));
+      }
+      assertThat(reader.receive()).isEqualTo(new Received(topic, 7));
+    }
+  }
+
   @Test
   void tasmotaDeliversAndItsOtherTopicsAreShown() throws Exception {
     try (BareClient reader = reader("tele/+/SENSOR");
