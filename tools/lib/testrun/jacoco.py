@@ -16,7 +16,7 @@ from build import MAVEN, Build, java_program, run
 from project import TOP_PACKAGE, Module
 
 VERSION = "0.8.16"
-COPY_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy"
+COPY_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy"
 SAVER = Path(__file__).with_name("CoverageSaver.java")
 NOT_PRODUCT = ("tools/testkit", "agent/fixtures", "agent/sim", "tools/lab")
 # Generated classes and the virtual swarm: they would only slow the tests down.
