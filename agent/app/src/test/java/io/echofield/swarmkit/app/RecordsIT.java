@@ -213,6 +213,8 @@ class RecordsIT {
     await(WAIT).until(() -> !tooOld(base).isEmpty());
     assertThat(tooOld(base))
         .containsExactly("[van] you: van (0.3.0+1a2b) runs a release below 0.4.0.");
+    assertThat(ok(base, "upgrade.installations", Map.of()).document())
+        .containsEntry("too_old", Map.of("van", "0.3.0+1a2b"));
     declareVersion(van, 11, "0.4.0");
     await(WAIT).until(() -> tooOld(base).isEmpty());
 

@@ -1,13 +1,16 @@
 package io.echofield.swarmkit.feature.upgrade;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The answer of {@code upgrade.installations}: the machines with a current record of their
  * packages.
+ *
+ * @param tooOld the version of each member below the oldest supported release, by name
  */
-public record InstallationList(List<Installed> machines) {
+public record InstallationList(List<Installed> machines, Map<String, String> tooOld) {
   public static final String CALL = "upgrade.installations";
 
   /** The packages of one machine. */

@@ -106,7 +106,8 @@ public final class Installations implements Sealing.Declared {
             .map(one ->
                 new InstallationList.Installed(
                     one.authorName(), List.copyOf(one.value().getPackagesList())))
-            .toList());
+            .toList(),
+        OldMembers.find(node));
   }
 
   /** Returns the records whose authors still run the version that wrote them. */

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,20 @@ record OldMembers(List<Candidate> candidates) {
    * @param isCurrent whether the member is sending that version now
    */
   record Candidate(Author author, String name, String reported, boolean isCurrent) {}
+
+  /** Returns the version of each member that is too old. Do not call on the driver thread. */
+  static SortedMap<String, String> find(FeatureContext node) {
+    OldMembers members = node.client().query(OldMembers::of);
+    Map<Author, String> signed = new HashMap<>();
+    // The status must not wait while the ledger is being indexed.
+    if (members.candidates.stream().anyMatch(one -> !one.isCurrent())
+        && node.client().query(core -> core.ledger().index().advanceAll())) {
+      node.records()
+          .current(Installations.TYPE)
+          .forEach(one -> signed.put(one.author(), one.value().getVersion()));
+    }
+    return members.versionByName(signed);
+  }
 
   /** Collects what the members have last reported. Call on the driver thread. */
   static OldMembers of(SwarmNode core) {
@@ -50,12 +66,7 @@ record OldMembers(List<Candidate> candidates) {
     return Optional.of(new Candidate(member, core.nameOf(member), reported, isCurrent));
   }
 
-  boolean needsSignedVersions() {
-    return candidates.stream().anyMatch(one -> !one.isCurrent());
-  }
-
-  /** Returns one problem for all members that are too old; empty if there is none. */
-  Optional<Reason> problem(Map<Author, String> signedVersions) {
+  SortedMap<String, String> versionByName(Map<Author, String> signedVersions) {
     SortedMap<String, String> versionByName = new TreeMap<>(NaturalOrder.NAMES);
     for (Candidate one : candidates) {
       String version =
@@ -66,6 +77,11 @@ record OldMembers(List<Candidate> candidates) {
         versionByName.put(one.name(), version);
       }
     }
+    return versionByName;
+  }
+
+  /** Returns one problem for all these members; empty if there is none. */
+  static Optional<Reason> problem(SortedMap<String, String> versionByName) {
     if (versionByName.isEmpty()) {
       return Optional.empty();
     }

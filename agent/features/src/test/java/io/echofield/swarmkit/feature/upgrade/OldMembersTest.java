@@ -109,8 +109,7 @@ class OldMembersTest {
   }
 
   private String problem() {
-    return OldMembers.of(swarm.node(0).core())
-        .problem(signed)
+    return OldMembers.problem(OldMembers.of(swarm.node(0).core()).versionByName(signed))
         .map(reason -> MessageCatalog.of(reason))
         .orElse("");
   }

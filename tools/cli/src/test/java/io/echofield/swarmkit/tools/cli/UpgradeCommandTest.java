@@ -200,6 +200,18 @@ class UpgradeCommandTest {
     assertThat(added).hasSize(3).allMatch(task -> task.get("on").toString().contains("!van-2"));
   }
 
+  @Test
+  void soIsOneWhoseVersionIsOnlyInTheLedger() throws IOException {
+    versionOfVan2 = "unknown";
+    agent.answers("upgrade.installations", "{\"too_old\":{\"van-2\":\"0.3.0\"}}");
+    agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\"]}");
+
+    assertThat(agent.run("upgrade", main, broker, "--all", "--no-wait")).isZero();
+
+    assertThat(agent.err()).contains("left out:\n  van-2 runs 0.3.0\n");
+    assertThat(added).isNotEmpty().allMatch(task -> task.get("on").toString().contains("!van-2"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--dry-run", "--no-wait", "--batch=1"})
   void aProgramLearnsOfSuchAMachineAlsoIfOnlyTheBaseIsUpgraded(String option) throws IOException {

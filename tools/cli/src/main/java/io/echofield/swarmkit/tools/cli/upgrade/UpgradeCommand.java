@@ -117,6 +117,7 @@ public final class UpgradeCommand extends Subcommand {
   private final Map<String, TransferRoute> routeByNode = new LinkedHashMap<>();
   private List<String> slowNodes;
   private Map<String, String> versionByNode;
+  private InstallationList recorded;
   private List<String> tooOldNodes;
   private List<String> upToDateNodes;
   private final Map<String, List<String>> packagesByNode = new LinkedHashMap<>();
@@ -171,7 +172,11 @@ public final class UpgradeCommand extends Subcommand {
       routeByNode.put(found.leavesOutSelf().get(), TransferRoute.FREE);
     }
     slowNodes = found.namesOnSlowLines();
+    recorded =
+        AnswerPrinter.check(agent.call(InstallationList.CALL, Map.of())).as(InstallationList.class);
     versionByNode = queryVersions(agent);
+    // Of a machine that only drives reach, the agent knows only the version that it has signed.
+    versionByNode.putAll(recorded.tooOld());
     tooOldNodes = findTooOld();
     printTooOld();
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
@@ -235,8 +240,6 @@ public final class UpgradeCommand extends Subcommand {
   /** Finds and prints the packages of each machine, from what it last reported. */
   private void plan(AgentCalls agent, List<String> names) {
     List<String> given = packages.stream().map(SignedPackage::name).toList();
-    InstallationList recorded =
-        AnswerPrinter.check(agent.call(InstallationList.CALL, Map.of())).as(InstallationList.class);
     List<String> unknown = new ArrayList<>();
     Table table = new Table(globals.errorColours(), "NODE", "RUNS", "GETS");
     for (String name : names) {
