@@ -63,7 +63,7 @@ public final class Lookup {
       throw new CallRefusal(
           Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   private String archiveHosts() {

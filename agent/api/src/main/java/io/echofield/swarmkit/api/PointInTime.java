@@ -122,15 +122,15 @@ public final class PointInTime {
       return Optional.empty();
     }
     LocalDate today = now.toLocalDate();
-    LocalTime time = clocks.isEmpty() ? END_OF_DAY : parseTimeOfDay(clocks.get(0));
+    LocalTime time = clocks.isEmpty() ? END_OF_DAY : parseTimeOfDay(clocks.getFirst());
     if (days.isEmpty()) {
       return Optional.of(nextOccurrence(today, today.plusDays(1), time, now));
-    } else if (days.get(0).equals("today")) {
+    } else if (days.getFirst().equals("today")) {
       return Optional.of(toInstant(today, time, now));
-    } else if (days.get(0).equals("tomorrow")) {
+    } else if (days.getFirst().equals("tomorrow")) {
       return Optional.of(toInstant(today.plusDays(1), time, now));
     }
-    return parseWeekday(days.get(0))
+    return parseWeekday(days.getFirst())
         .map(day -> {
           LocalDate later = today.with(TemporalAdjusters.next(day));
           return clocks.isEmpty()

@@ -37,6 +37,6 @@ public record RepairSetting(
 
   /** Returns the combined rate limit for the repairs of all rules. */
   public Allowance all() {
-    return limits.containsKey(ALL) ? limits.get(ALL).get(0) : ActionHistory.DEFAULT_NODE_LIMIT;
+    return limits.containsKey(ALL) ? limits.get(ALL).getFirst() : ActionHistory.DEFAULT_NODE_LIMIT;
   }
 }

@@ -92,11 +92,11 @@ public final class RunningAgents {
     int writtenInDataDir =
         attempt(failures, () -> PrivateText.writeCache(dataDirRecord, AgentRecord.text(agent)));
     if (written + writtenInDataDir == 0) {
-      throw failures.get(0);
+      throw failures.getFirst();
     } else if (written == 0) {
       LOG.warn(
           "known=data-dir reason=\"{}\" next=\"name it: --data-dir {}\"",
-          FileErrors.of(failures.get(0)),
+          FileErrors.of(failures.getFirst()),
           agent.dataDir());
     }
   }
@@ -135,7 +135,7 @@ public final class RunningAgents {
    * itself. Where that fails, the agent is found through its data folder.
    */
   public void prepare() {
-    attempt(new ArrayList<>(), () -> PrivateText.ensureFolder(folders.get(0)));
+    attempt(new ArrayList<>(), () -> PrivateText.ensureFolder(folders.getFirst()));
   }
 
   /**
@@ -161,7 +161,7 @@ public final class RunningAgents {
       }
     }
     if (!failures.isEmpty()) {
-      throw failures.get(0);
+      throw failures.getFirst();
     }
   }
 

@@ -75,7 +75,7 @@ public sealed interface SettingsResult {
     boolean flagsOnly = faults.stream().allMatch(fault -> fault.at().kind() == Origin.Kind.FLAG);
     String others = faults.size() == 1 ? "" : " (and " + (faults.size() - 1) + " more)";
     throw new AgentException(
-        flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line() + others, "");
+        flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.getFirst().line() + others, "");
   }
 
   /** Applies the function that matches this type of result. */

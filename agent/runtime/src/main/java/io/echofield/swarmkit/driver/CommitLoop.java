@@ -191,7 +191,7 @@ final class CommitLoop {
     }
     commitAll();
     while (!pendingReloads.isEmpty()) {
-      pendingReloads.remove(0).run();
+      pendingReloads.removeFirst().run();
       commitAll();
     }
     if (!store.isDown()) {

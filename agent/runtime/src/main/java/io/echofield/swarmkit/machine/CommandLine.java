@@ -45,7 +45,7 @@ public record CommandLine(List<String> words) {
       return new Decoded.Rejected<>("has an unclosed quote; close it");
     }
     List<String> raw = WORD.matcher(text).results().map(MatchResult::group).toList();
-    if (raw.isEmpty() || !unquote(raw.get(0)).matches("/[^{}]*[^{}/]")) {
+    if (raw.isEmpty() || !unquote(raw.getFirst()).matches("/[^{}]*[^{}/]")) {
       return new Decoded.Rejected<>(
           "must begin with the absolute path of a program, like /usr/local/sbin/reset-modem");
     }

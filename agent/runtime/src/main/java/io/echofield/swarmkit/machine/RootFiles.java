@@ -60,7 +60,7 @@ public final class RootFiles {
    * @param command an absolute path and its arguments
    */
   public static void checkCommand(List<String> command) throws IOException {
-    check(Path.of(command.get(0)));
+    check(Path.of(command.getFirst()));
     for (String word : command.subList(1, command.size())) {
       String value = word.substring(word.indexOf("=/") + 1); // Also handles --script=/srv/a.sh.
       if (value.startsWith("/")) {

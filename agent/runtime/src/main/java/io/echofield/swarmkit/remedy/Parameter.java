@@ -195,7 +195,7 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
 
     @Override
     public String sample() {
-      return words.isEmpty() ? "" : words.get(0);
+      return words.isEmpty() ? "" : words.getFirst();
     }
   }
 

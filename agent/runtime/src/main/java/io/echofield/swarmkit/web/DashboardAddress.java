@@ -33,7 +33,7 @@ public final class DashboardAddress {
   public static String link(String url, List<String> machines) {
 
     String view =
-        machines.size() == 1 ? "node/" + URLEncoder.encode(machines.get(0), UTF_8) : "fleet";
+        machines.size() == 1 ? "node/" + URLEncoder.encode(machines.getFirst(), UTF_8) : "fleet";
     return url.isEmpty() ? "" : url + "/#" + view;
   }
 }

@@ -59,7 +59,7 @@ final class EntryLists {
   static byte[] delta(List<Entry> entries) {
     byte[] plain = withoutHeaders(entries);
     return write(out -> {
-      writeLogPosition(out, entries.get(0));
+      writeLogPosition(out, entries.getFirst());
       out.writeRawBytes(plain);
     });
   }
@@ -68,7 +68,7 @@ final class EntryLists {
   static byte[] compressedDelta(List<Entry> entries) {
     byte[] plain = withoutHeaders(entries);
     return write(out -> {
-      writeLogPosition(out, entries.get(0));
+      writeLogPosition(out, entries.getFirst());
       writeCompressedIfShorter(out, plain, DELTA_DEFLATED_FIELD);
     });
   }
@@ -84,7 +84,7 @@ final class EntryLists {
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("a delta must have at least one entry");
     }
-    Entry first = entries.get(0);
+    Entry first = entries.getFirst();
     return write(out -> {
       for (int i = 0; i < entries.size(); i++) {
         Entry entry = entries.get(i);

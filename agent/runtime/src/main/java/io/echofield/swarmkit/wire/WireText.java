@@ -21,7 +21,7 @@ public final class WireText {
   public static Decoded<String> ofFrame(Bytes frame, SwarmHash hash, List<Bytes> frameKeys) {
     Author sender =
         FrameWire.senderOf(frame).orElse(new Author(Bytes.copyOf(new byte[Author.BYTES])));
-    FrameKeys keys = new FrameKeys(frameKeys.get(0), frameKeys, List.of());
+    FrameKeys keys = new FrameKeys(frameKeys.getFirst(), frameKeys, List.of());
     FrameWire wire = new FrameWire(hash, () -> keys, sender, new EntryWire(hash));
     return wire.decode(frame)
         .fold(

@@ -206,7 +206,7 @@ public final class StoreComparison {
     }
     return missing.isEmpty()
         ? Optional.empty()
-        : Optional.of("%s: %s is missing".formatted(label, missing.get(0)));
+        : Optional.of("%s: %s is missing".formatted(label, missing.getFirst()));
   }
 
   private static Optional<String> compareValues(String label, Object found, Object expected) {

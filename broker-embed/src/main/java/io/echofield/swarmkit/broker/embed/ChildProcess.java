@@ -74,7 +74,7 @@ final class ChildProcess {
     try {
       child = new ChildProcess(builder.start(), onMissed);
     } catch (IOException e) {
-      throw new BrokerException(Reason.FAILED, "cannot start " + arguments.get(0), e);
+      throw new BrokerException(Reason.FAILED, "cannot start " + arguments.getFirst(), e);
     }
     child.startOutputReaders();
     try {

@@ -23,7 +23,7 @@ record NodeTopics(String root) {
   }
 
   boolean contains(String topicOrFilter) {
-    return levels(topicOrFilter).get(0).equals(root);
+    return levels(topicOrFilter).getFirst().equals(root);
   }
 
   boolean isHealth(String topicOrFilter) {

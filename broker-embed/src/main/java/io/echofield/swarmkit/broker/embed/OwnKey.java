@@ -39,7 +39,7 @@ record OwnKey(Bytes pin, List<Bytes> allPins) {
       if (pins.isEmpty()) {
         throw new BrokerException(Reason.FAILED, listener.keyStore() + " holds no private key");
       }
-      return new OwnKey(pins.get(0), pins);
+      return new OwnKey(pins.getFirst(), pins);
     } catch (IOException | GeneralSecurityException e) {
       throw new BrokerException(
           Reason.FAILED, "cannot read the broker's key from " + listener.keyStore() + ": " + e, e);

@@ -178,7 +178,7 @@ final class AckCalls {
     return new Plan(
         records,
         new Acknowledged(
-            names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty(),
+            names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty(),
             names.size() == 1 ? Optional.empty() : Optional.of(names),
             until,
             until.isPresent() && chosen.stream().anyMatch(problem -> !problem.endsByAck())

@@ -115,7 +115,7 @@ final class OverviewDocument {
   private static Reason summary(List<Problem> problems, long ok, long total, long ageMillis) {
     boolean needs = problems.stream().anyMatch(Problem::needsAttention);
     Phrase phrase = needs ? Phrase.SOME_WELL : Phrase.NOTHING_NEEDS_YOU;
-    if (needs && problems.get(0).reason.is(ProblemCode.REMOVED)) {
+    if (needs && problems.getFirst().reason.is(ProblemCode.REMOVED)) {
       phrase = Phrase.NO_ANSWERS;
     } else if (total == 1 && needs) {
       phrase = Phrase.ALONE;

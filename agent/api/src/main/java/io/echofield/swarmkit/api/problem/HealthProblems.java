@@ -202,7 +202,7 @@ final class HealthProblems {
     // Consider only a repair of the worst reading; other repairs do not resolve it.
     Optional<RepairInProgress> repair =
         repairs.getOrDefault(machine.id(), List.of()).stream()
-            .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
+            .filter(each -> bad.isEmpty() || each.reading().equals(bad.getFirst().name()))
             .findFirst();
     ProblemCode generalCode =
         repair.isEmpty()
@@ -212,7 +212,7 @@ final class HealthProblems {
     Reason reason =
         bad.isEmpty()
             ? generalCode.reason().with("node", machine.name())
-            : withWaitingTasks(reasonOf(machine, bad.get(0)));
+            : withWaitingTasks(reasonOf(machine, bad.getFirst()));
     boolean isSelf = machine.equals(snapshot.self());
     String diagnoseCommand =
         isSelf ? "echofield why health" : "echofield why node " + machine.commandName();
@@ -224,7 +224,7 @@ final class HealthProblems {
     problem.advise(Responsible.ON_SITE, step.with("look", diagnoseCommand)).state(state.word());
     for (Reading reading : bad) {
       problem.subject(reading.name(), reading.state());
-      if (!reading.equals(bad.get(0))) {
+      if (!reading.equals(bad.getFirst())) {
         if (failedRun(machine.id(), reading).isPresent()) {
           continue; // The failed task is reported as a separate problem, which can be retried.
         }
@@ -237,7 +237,7 @@ final class HealthProblems {
     boolean isDue =
         repair.isEmpty()
             && !bad.isEmpty()
-            && DueRepairs.covers(report, bad.get(0), snapshot.nowMillis() - reportedMillis);
+            && DueRepairs.covers(report, bad.getFirst(), snapshot.nowMillis() - reportedMillis);
     if (isDue) {
       problem.addDetail(Phrase.REPAIR_DUE.reason());
     }

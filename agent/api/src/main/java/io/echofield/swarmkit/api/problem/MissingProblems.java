@@ -97,7 +97,7 @@ final class MissingProblems {
     }
     for (Absences.Group group :
         new Absences(snapshot.history().links(), any -> false).groupByCause(down)) {
-      long at = group.machines().get(0).sinceWallMillis();
+      long at = group.machines().getFirst().sinceWallMillis();
       problems.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
     }
     if (!notSeenYet.isEmpty()) {
@@ -162,11 +162,11 @@ final class MissingProblems {
             .toList();
     Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());
     Problem problem = new Problem(named, machines);
-    if (!views.get(0).state().isReachable()) {
+    if (!views.getFirst().state().isReachable()) {
       problem.subject(Acknowledgement.MISSING, HealthState.CRITICAL);
     }
     return problem
-        .advise(problem.responsible(), named.with("typed", machines.get(0).commandName()))
+        .advise(problem.responsible(), named.with("typed", machines.getFirst().commandName()))
         .startedAt(views.stream().mapToLong(PeerView::sinceWallMillis).min().orElseThrow());
   }
 
@@ -190,7 +190,7 @@ final class MissingProblems {
    * Returns the problem for a group of silent peers, given in the order in which they fell silent.
    */
   private Problem silentProblem(List<PeerView> views) {
-    PeerView first = views.get(0);
+    PeerView first = views.getFirst();
     if (first.peer().isEmpty()) {
       return problem(ProblemCode.NEVER_HEARD.reason(), views);
     }
@@ -201,7 +201,7 @@ final class MissingProblems {
     boolean gone = first.state() == PeerState.OFFLINE;
     Problem problem = problem((gone ? ProblemCode.GONE : ProblemCode.SILENT).reason(), views);
     List<Optional<LinkName>> last = views.stream().map(snapshot.history().links()::of).toList();
-    last.get(0)
+    last.getFirst()
         .filter(link -> last.stream().distinct().count() == 1)
         .filter(link -> !OwnLinks.isBuiltIn(link.text()))
         .ifPresent(link -> problem.addDetail(Phrase.LAST_LINK.reason().with("link", link.text())));

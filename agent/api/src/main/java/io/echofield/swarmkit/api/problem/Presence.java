@@ -152,7 +152,7 @@ public final class Presence {
       sentences.add(
           (others.size() == 1 ? Phrase.AWAY_LONG : Phrase.AWAY_LONG_MANY)
               .reason()
-              .with("node", others.get(0).label())
+              .with("node", others.getFirst().label())
               .with("count", others.size())
               .withSpan("span", nowMillis - newest));
     }

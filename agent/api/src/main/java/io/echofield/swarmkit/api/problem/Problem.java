@@ -135,14 +135,14 @@ public final class Problem {
 
   /** Merges similar problems, given the worst first, into one. */
   static Problem merge(List<Problem> similar) {
-    return merge(similar, similar.get(0).reason);
+    return merge(similar, similar.getFirst().reason);
   }
 
   /**
    * Merges similar problems into one, with {@code reason} instead of the worst problem's reason.
    */
   static Problem merge(List<Problem> similar, Reason reason) {
-    Problem worst = similar.get(0);
+    Problem worst = similar.getFirst();
     List<Machine> machines =
         similar.stream().flatMap(each -> each.machines.stream()).distinct().toList();
     // Name all machines only for a task problem: a reading has a different value on each machine.
@@ -221,7 +221,7 @@ public final class Problem {
 
   /** Returns an ID for this problem, which is usually but not always unique. */
   String id() {
-    return reason.code().word() + "/" + machines.get(0).commandName() + "/" + subject();
+    return reason.code().word() + "/" + machines.getFirst().commandName() + "/" + subject();
   }
 
   /**
@@ -271,7 +271,7 @@ public final class Problem {
         responsible == Responsible.NOBODY
             && ((ProblemKind) reason.code()).responsible() != Responsible.NOBODY;
     Optional<Reason> step = heals ? Optional.empty() : Optional.of(advice);
-    String ack = "echofield ack " + machines.get(0).commandName() + " " + subject();
+    String ack = "echofield ack " + machines.getFirst().commandName() + " " + subject();
     return new ProblemRow(
         id,
         reason.code().word(),

@@ -115,15 +115,15 @@ public final class Problems {
       groups.computeIfAbsent(key, any -> new ArrayList<>()).add(problem);
     }
     return groups.values().stream()
-        .map(all -> all.size() == 1 ? all.get(0) : mergeGroup(all))
+        .map(all -> all.size() == 1 ? all.getFirst() : mergeGroup(all))
         .toList();
   }
 
   private static Problem mergeGroup(List<Problem> parts) {
     parts.sort(
         Comparator.comparing((Problem part) -> part.reason.is(ProblemCode.TASK_FAILED))
-            .thenComparing(part -> part.names().get(0), NaturalOrder.NAMES));
-    Reason first = parts.get(0).reason;
+            .thenComparing(part -> part.names().getFirst(), NaturalOrder.NAMES));
+    Reason first = parts.getFirst().reason;
     if (!first.is(ProblemCode.TASK_FAILED)) {
       return Problem.merge(parts);
     }

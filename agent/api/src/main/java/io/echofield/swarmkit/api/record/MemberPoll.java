@@ -67,7 +67,7 @@ public final class MemberPoll {
             && node.ledger().mayWrite(node.self())
             && answers()
                 .noneMatch(given -> given.log().equals(own) && !node.ledger().isForked(given));
-    return due ? Optional.of(new Command.AddNote(questions.get(0), answer)) : Optional.empty();
+    return due ? Optional.of(new Command.AddNote(questions.getFirst(), answer)) : Optional.empty();
   }
 
   /** Returns the other members that have not sent a verified answer. */

@@ -66,7 +66,7 @@ public record PartChain(
     for (int i = parts.size() - 1; i > 0; i--) {
       parts.get(i - 1).put(nextParameter, write.apply(parts.get(i)).bytes().hex());
     }
-    return parts.get(0);
+    return parts.getFirst();
   }
 
   /** Reads all parts of the chain that starts at the given task. */

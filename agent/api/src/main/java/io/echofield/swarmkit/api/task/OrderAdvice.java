@@ -147,7 +147,7 @@ final class OrderAdvice {
     return known
         .filter(order ->
             service != null && catalog.isOrder(order.name()) && rejectsOnlyService(order, task))
-        .map(order -> order.variable().get(0).kind().allowed())
+        .map(order -> order.variable().getFirst().kind().allowed())
         .map(allowed ->
             danger.orElse(
                 Result.invalid(name + " restarts only " + allowed, "for another one, " + next)));

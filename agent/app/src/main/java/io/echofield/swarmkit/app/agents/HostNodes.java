@@ -32,7 +32,7 @@ public record HostNodes(Optional<Path> ownFolder, List<String> candidateNames) {
               .filter(folder -> read(folder).filter(text -> belongsTo(text, machine)).isPresent())
               .toList();
       return ownFolder.size() == 1
-          ? new HostNodes(Optional.of(ownFolder.get(0)), List.of())
+          ? new HostNodes(Optional.of(ownFolder.getFirst()), List.of())
           : new HostNodes(
               Optional.empty(),
               hostNamedFolders.stream().map(f -> f.getFileName().toString()).toList());

@@ -122,10 +122,10 @@ final class AgentReload {
             .flatMap(SettingsResult.Loaded::file)
             .map(at -> " " + ShellWord.of(at))
             .orElse("");
-    LOG.warn("reload=refused reason=\"{}\"", faults.get(0).line());
+    LOG.warn("reload=refused reason=\"{}\"", faults.getFirst().line());
     return new AgentException(
         Exit.CONFIG,
-        faults.get(0).line(),
+        faults.getFirst().line(),
         "the node keeps its settings; list all errors: echofield config check" + file);
   }
 

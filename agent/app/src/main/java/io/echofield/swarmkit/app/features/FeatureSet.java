@@ -74,7 +74,7 @@ public final class FeatureSet {
     if (found.size() != 1) {
       throw new IllegalStateException(found.size() + " features implement " + type.getSimpleName());
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   /**

@@ -80,7 +80,7 @@ public final class LedgerCopies {
     if (!view.faults().isEmpty()) {
       throw new AgentException(
           Exit.FAILED,
-          "the ledger is damaged: " + view.faults().get(0),
+          "the ledger is damaged: " + view.faults().getFirst(),
           "list the errors with echofield ledger verify; fix them with echofield ledger repair");
     }
   }

@@ -50,7 +50,7 @@ final class TaskFileFolder implements TaskFiles {
   @Override
   public Optional<ByteBuffer> loadSnapshot() {
     return Files.exists(memoryFile)
-        ? read(memoryFile, 0, 1).map(parts -> parts.get(0))
+        ? read(memoryFile, 0, 1).map(parts -> parts.getFirst())
         : Optional.empty();
   }
 

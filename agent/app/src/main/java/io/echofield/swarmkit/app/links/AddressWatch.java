@@ -63,7 +63,7 @@ public final class AddressWatch implements Feature {
   static synchronized Optional<String> detectChange(
       Path file, List<String> current, long wallMillis) throws IOException {
     List<String> lines = KernelFiles.readAll(file).lines().toList();
-    List<String> known = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(" ", -1));
+    List<String> known = lines.isEmpty() ? List.of() : List.of(lines.getFirst().split(" ", -1));
     Optional<Change> earlier =
         lines.stream()
             .skip(1)
@@ -101,7 +101,7 @@ public final class AddressWatch implements Feature {
           : detectChange(file, current, System.currentTimeMillis())
               .map(lostAddress ->
                   new AddressFields(
-                      Optional.of(new AddressFields.Change(lostAddress, current.get(0)))));
+                      Optional.of(new AddressFields.Change(lostAddress, current.getFirst()))));
     } catch (IOException e) {
       return Optional.empty(); // The periodic check reports the error.
     }

@@ -47,6 +47,6 @@ final class BaseKey {
 
   private static Optional<String> singleDistinctPin(Stream<String> pins) {
     List<String> all = pins.distinct().toList();
-    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
   }
 }

@@ -76,7 +76,7 @@ public final class KnownAddresses {
         .anyMatch(list -> list.number() > listNumber && list.value().urls().isEmpty())) {
       keptUrls.clear();
     }
-    listNumber = lists.get(0).number();
+    listNumber = lists.getFirst().number();
   }
 
   /**

@@ -257,7 +257,7 @@ public final class LinkModule extends AbstractModule {
 
   private static MqttLinkSettings baseSettings(
       MqttLinkSetting setting, String topicRoot, String cell, String tag, Proxies proxies) {
-    HostPort first = setting.brokers().get(0);
+    HostPort first = setting.brokers().getFirst();
     MqttLinkSettings plain =
         MqttLinkSettings.of(setting.name(), first.host(), first.port(), topicRoot)
             .with(

@@ -236,7 +236,7 @@ public final class NearbyBrokers implements AutoCloseable {
   }
 
   private Optional<UnusedBroker> asUnused(DiscoveredBroker sighting) {
-    HostPort endpoint = addresses(sighting).get(0);
+    HostPort endpoint = addresses(sighting).getFirst();
     BiFunction<String, String, UnusedBroker> row =
         (cause, link) -> new UnusedBroker(sighting.host(), endpoint.text(), cause, link);
     Optional<Candidate> candidate = candidate(sighting);
@@ -293,7 +293,7 @@ public final class NearbyBrokers implements AutoCloseable {
       return sighting.port() == MqttLinkSetting.PORT_DEFAULT && !sighting.tls()
           ? Optional.of(
               new Candidate(
-                  places.get(0).text(),
+                  places.getFirst().text(),
                   NodeId.nearest(sighting.host()),
                   true,
                   Bytes.EMPTY,

@@ -146,7 +146,7 @@ public final class ToolAccounts {
    */
   public static List<ToolAccount> parse(Path file, String text) throws IOException {
     List<String> lines = text.lines().toList();
-    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
+    if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
       throw new IOException(file + ":1: damaged; delete it and add the accounts again");
     }
     List<ToolAccount> accounts = new ArrayList<>();

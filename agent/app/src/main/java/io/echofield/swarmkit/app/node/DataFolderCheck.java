@@ -145,6 +145,6 @@ final class DataFolderCheck implements HealthCheck {
     }
     Reading reading = new Reading(name, lost.size() * 1_000L, HealthState.CRITICAL);
     return new Findings(
-        List.of(reading), List.of(), new TreeMap<>(Map.of(name, lost.get(0) + " is gone")));
+        List.of(reading), List.of(), new TreeMap<>(Map.of(name, lost.getFirst() + " is gone")));
   }
 }

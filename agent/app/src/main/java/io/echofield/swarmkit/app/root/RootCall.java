@@ -76,7 +76,8 @@ final class RootCall {
 
   private static boolean maySudo(long deadlineNanos) {
     // Only the service user may use sudo here: other users' nodes have their own configurations.
-    if (!ThisUser.name().equals(RootSetup.CALLER) || !Files.isExecutable(Path.of(SUDO.get(0)))) {
+    if (!ThisUser.name().equals(RootSetup.CALLER)
+        || !Files.isExecutable(Path.of(SUDO.getFirst()))) {
       return false;
     }
     List<String> listCommand = new ArrayList<>(SUDO);

@@ -65,7 +65,7 @@ record RootRequest(
     List<String> lines = new ArrayList<>(List.of(rest.split("\n", -1)));
     if (!lines.removeLast().isEmpty()) {
       return new Decoded.Rejected<>("the request is incomplete");
-    } else if (lines.isEmpty() || !ActionName.isLegal(lines.get(0))) {
+    } else if (lines.isEmpty() || !ActionName.isLegal(lines.getFirst())) {
       return new Decoded.Rejected<>("the request names no action");
     }
     Optional<Attempt> attempt = Attempt.read(lines.getLast());
@@ -84,6 +84,6 @@ record RootRequest(
       }
     }
     return new Decoded.Accepted<>(
-        new RootRequest(new ActionName(lines.get(0)), order, parallel, values, attempt));
+        new RootRequest(new ActionName(lines.getFirst()), order, parallel, values, attempt));
   }
 }

@@ -182,7 +182,7 @@ public final class RootResults {
   }
 
   private static Optional<Job.RunAction> readJob(List<String> lines, String lane) {
-    String title = lines.isEmpty() ? "" : lines.get(0);
+    String title = lines.isEmpty() ? "" : lines.getFirst();
     int end = title.lastIndexOf(' ');
     String action = title.substring(end + 1);
     return Attempt.read(title.substring(0, Math.max(0, end)))

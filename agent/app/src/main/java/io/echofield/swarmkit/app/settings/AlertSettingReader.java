@@ -133,11 +133,12 @@ final class AlertSettingReader {
       destination.finish();
       return Optional.empty();
     }
-    String kind = kinds.get(0);
+    String kind = kinds.getFirst();
     if (!kind.equals("webhook") && !rest.isEmpty()) {
       destination.reportError(
           destination.origin(),
-          destination.name(rest.get(0)) + ": only valid for a webhook; remove it or add webhook");
+          destination.name(rest.getFirst())
+              + ": only valid for a webhook; remove it or add webhook");
     }
     Optional<List<Destination>> found =
         switch (kind) {

@@ -41,7 +41,7 @@ public final class ConfigTemplate {
     Faults faults = new Faults();
     Layer options = FlagReader.read(flags, surroundings, faults);
     if (!faults.isEmpty()) {
-      throw new IllegalArgumentException(faults.inOrder().get(0).line());
+      throw new IllegalArgumentException(faults.inOrder().getFirst().line());
     }
     String text = text();
     Optional<String> node = options.get(SettingKey.NODE_ID).map(given -> given.value().text());

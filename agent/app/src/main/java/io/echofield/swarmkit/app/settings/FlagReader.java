@@ -100,7 +100,8 @@ public final class FlagReader {
       faults.add(originOf(Flag.LINK), "more than " + Bounds.LINKS_MAX + " links; remove some");
     }
     if (!drafts.isEmpty()) {
-      layer.put(SettingKey.LINKS, LinkDraft.assignNames(drafts, faults), drafts.get(0).origin());
+      layer.put(
+          SettingKey.LINKS, LinkDraft.assignNames(drafts, faults), drafts.getFirst().origin());
     }
   }
 

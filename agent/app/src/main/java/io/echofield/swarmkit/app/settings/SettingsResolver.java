@@ -307,7 +307,7 @@ public final class SettingsResolver {
   /** Returns the limits of repairs as {@code config show} prints them. */
   public static String text(SortedMap<String, List<Allowance>> limits) {
     return limits.entrySet().stream()
-        .map(limit -> limit.getKey() + ": " + limit.getValue().get(0).text())
+        .map(limit -> limit.getKey() + ": " + limit.getValue().getFirst().text())
         .collect(Collectors.joining(", ", "{", "}"));
   }
 

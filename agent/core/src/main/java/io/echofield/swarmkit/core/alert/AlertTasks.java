@@ -229,7 +229,7 @@ public final class AlertTasks {
   /** Returns the machine that an announcement is about. */
   static Optional<Author> machine(TaskView task) {
     List<Author> named = parseMachines(task.spec().parameters().getOrDefault("machine", ""));
-    return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
   }
 
   public static Optional<Announcement> presence(TaskView task) {

@@ -298,6 +298,6 @@ public final class AlertWatch {
     if (alert.kind() != Kind.CRITICAL || alert.machines().isEmpty()) {
       return "";
     }
-    return alert.machines().get(0).stalledTask().map(StalledTask::subject).orElse("");
+    return alert.machines().getFirst().stalledTask().map(StalledTask::subject).orElse("");
   }
 }

@@ -132,7 +132,7 @@ final class OpenIncidents {
             each.sinceMillis(),
             ends ? until : 0,
             alertIndex.countRecentIncidents(
-                each.unresolvedMachines().get(0), each.kind(), each.subject(), now));
+                each.unresolvedMachines().getFirst(), each.kind(), each.subject(), now));
     Optional<Incident> own = findOwnDuplicate(each, fleet.node().self());
     AlertedMachine first = fleet.machine(alertIndex.representativeOf(each.unresolvedMachines()));
     if ((own.isPresent() && (!ends || !own.get().isResolved()))

@@ -191,7 +191,7 @@ final class PendingIncidents {
       if (readings.stream().anyMatch(AlertCondition::due)) {
         List<AlertCondition> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
         String names = String.join(" ", first.stream().map(AlertCondition::subject).toList());
-        if (first.get(0).view().isCarried()) {
+        if (first.getFirst().view().isCarried()) {
           // Each carried report has its own age.
           add(Kind.CRITICAL, names, first, now);
         } else {
@@ -226,7 +226,7 @@ final class PendingIncidents {
                 .toList();
         List<AlertCondition> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
         if (fresh.stream().anyMatch(AlertCondition::due)) {
-          add(fresh.get(0).kind(), link, fresh, now);
+          add(fresh.getFirst().kind(), link, fresh, now);
         }
       }
     }

@@ -126,7 +126,8 @@ public final class RuleWatch {
   /** Groups the result of {@link #dueAlerts} into messages. */
   public static List<List<RuleAlert>> groupIntoMessages(List<RuleAlert> due, long nowWallMillis) {
     List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
-    boolean old = late.size() > 1 && nowWallMillis - late.get(0).time().wallMillis() > WEEK_MILLIS;
+    boolean old =
+        late.size() > 1 && nowWallMillis - late.getFirst().time().wallMillis() > WEEK_MILLIS;
     List<List<RuleAlert>> messages = new ArrayList<>();
     if (old || late.size() > INDIVIDUAL_ALERTS_MAX) {
       messages.add(late);

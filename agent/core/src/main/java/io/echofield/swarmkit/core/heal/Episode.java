@@ -91,7 +91,7 @@ public final class Episode {
     lastCycleMono = mono;
     List<Optional<Boolean>> holds =
         watches.stream().map(watch -> watch.observe(readings, mono)).toList();
-    problemPresent = holds.get(0);
+    problemPresent = holds.getFirst();
     lastReadingMono = problemPresent.isPresent() || lastReadingMono == 0 ? mono : lastReadingMono;
     unmetTerm =
         IntStream.range(0, holds.size())
@@ -113,7 +113,7 @@ public final class Episode {
 
   /** Whether the problem has been gone for as many cycles as the rule needs to fire. */
   boolean isCleared() {
-    return watches.get(0).isCleared();
+    return watches.getFirst().isCleared();
   }
 
   /**
@@ -130,12 +130,12 @@ public final class Episode {
    * gives a time, else in cycles.
    */
   public long remainingUntilFiring() {
-    return watches.get(0).remainingUntilSatisfied(lastCycleMono);
+    return watches.getFirst().remainingUntilSatisfied(lastCycleMono);
   }
 
   /** Returns how long the problem has lasted without interruption. */
   public long problemMillis(long mono) {
-    return watches.get(0).heldMillis(mono);
+    return watches.getFirst().heldMillis(mono);
   }
 
   /** Returns how long the problem's reading has been missing. */

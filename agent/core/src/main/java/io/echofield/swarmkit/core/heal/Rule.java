@@ -29,7 +29,7 @@ public record Rule(String name, List<Term> terms, List<ActionName> steps) {
   }
 
   public Term trouble() {
-    return terms.get(0);
+    return terms.getFirst();
   }
 
   /** Returns the condition as in the configuration. */

@@ -94,7 +94,7 @@ public final class Proofs {
       return Optional.empty();
     }
     List<Bytes> chains = chainsAfterProof(state, seq);
-    return chains.size() == 1 ? Optional.of(chains.get(0)) : Optional.empty();
+    return chains.size() == 1 ? Optional.of(chains.getFirst()) : Optional.empty();
   }
 
   /**

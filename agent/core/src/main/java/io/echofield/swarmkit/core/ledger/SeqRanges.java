@@ -32,7 +32,7 @@ public record SeqRanges(List<Range> ranges) {
 
   /** Returns the greatest n such that 1..n are all in the set. */
   public long prefix() {
-    return ranges.isEmpty() || ranges.get(0).from() != 1 ? 0 : ranges.get(0).to();
+    return ranges.isEmpty() || ranges.getFirst().from() != 1 ? 0 : ranges.getFirst().to();
   }
 
   public boolean contains(long seq) {
@@ -101,7 +101,7 @@ public record SeqRanges(List<Range> ranges) {
   public SeqRanges plus(long seq) {
     if (ranges.size() == 1 && seq == max() + 1) {
       // Fast path: appending to a log without gaps.
-      return new SeqRanges(List.of(new Range(ranges.get(0).from(), seq)));
+      return new SeqRanges(List.of(new Range(ranges.getFirst().from(), seq)));
     }
     int at = -search(seq) - 1;
     if (at < 0) {

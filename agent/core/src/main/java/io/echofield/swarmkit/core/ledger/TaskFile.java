@@ -158,8 +158,8 @@ final class TaskFile {
     return files
         .read(number, TaskBucket.COUNT + bucket, 1)
         .map(parts -> {
-          byte[] all = new byte[parts.get(0).remaining()];
-          parts.get(0).get(all);
+          byte[] all = new byte[parts.getFirst().remaining()];
+          parts.getFirst().get(all);
           CanonicalTasks tasks = new CanonicalTasks(all);
           return movedKeys.length == 0 ? tasks : tasks.filter(key -> !isMovedToHeap(key));
         });

@@ -63,7 +63,7 @@ public record TaskFilter(
   static String placement(TaskView task) {
     return task.target()
         .map(Author::toString)
-        .orElseGet(() -> task.body().labels().size() == 1 ? task.body().labels().get(0) : "");
+        .orElseGet(() -> task.body().labels().size() == 1 ? task.body().labels().getFirst() : "");
   }
 
   static String holder(TaskView task) {

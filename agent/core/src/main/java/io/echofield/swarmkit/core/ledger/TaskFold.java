@@ -84,8 +84,8 @@ public final class TaskFold {
   }
 
   private TaskView view(List<StoredEntry> creates, List<StoredEntry> all, Trust trust) {
-    Entry create = creates.get(0).entry();
-    boolean accepted = trust.hasValidSignature(creates.get(0)) && trust.isAccepted(create);
+    Entry create = creates.getFirst().entry();
+    boolean accepted = trust.hasValidSignature(creates.getFirst()) && trust.isAccepted(create);
     TaskParts parts = new TaskParts(hash, create, trust);
     for (StoredEntry entry : all) {
       if (belongsTo(entry.entry(), TaskId.of(create.id())) && trust.isAccepted(entry.entry())) {

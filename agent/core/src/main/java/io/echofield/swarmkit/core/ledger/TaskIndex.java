@@ -336,8 +336,8 @@ public final class TaskIndex {
     while (low < high) {
       long middle = (low + high) >>> 1;
       List<StoredEntry> next = source.reader.arrivals(middle, 1);
-      if (!next.isEmpty() && next.get(0).arrival() <= high) {
-        low = next.get(0).arrival();
+      if (!next.isEmpty() && next.getFirst().arrival() <= high) {
+        low = next.getFirst().arrival();
       } else {
         high = middle;
       }

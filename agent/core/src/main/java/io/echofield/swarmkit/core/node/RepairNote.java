@@ -246,7 +246,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /** Returns the action of the task's last attempt; empty if the ledger does not name it. */
   public Optional<String> lastAction(TaskView task) {
     return steps.size() == 1
-        ? Optional.of(steps.get(0))
+        ? Optional.of(steps.getFirst())
         : task.results()
             .filter(result -> result.gen() == task.gen() && result.term() == task.term())
             .flatMap(result -> outcome(result.text()).action().stream())

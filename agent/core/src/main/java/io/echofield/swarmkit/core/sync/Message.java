@@ -326,7 +326,7 @@ public sealed interface Message {
     private static int idBytes(List<Range> ranges) {
       for (Range range : ranges) {
         if (range.content() instanceof Content.Items items && !items.ids().isEmpty()) {
-          return items.ids().get(0).size();
+          return items.ids().getFirst().size();
         }
       }
       return 0;

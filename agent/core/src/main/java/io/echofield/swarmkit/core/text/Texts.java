@@ -23,7 +23,7 @@ public final class Texts {
   public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last == 0
-        ? names.get(0)
+        ? names.getFirst()
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 

@@ -267,7 +267,7 @@ final class RequestWindow {
   List<SentRequest> expire(long nowMillis) {
     List<SentRequest> lost = new ArrayList<>();
     while (!outstanding.isEmpty()) {
-      SentRequest oldest = outstanding.get(0);
+      SentRequest oldest = outstanding.getFirst();
       long timeout = Math.max(3 * answerMillis, backoffMillis(oldest.millis - lastMessageMillis));
       if (slow) {
         timeout = Math.max(timeout, SLOW_SILENCE_MILLIS_MIN);

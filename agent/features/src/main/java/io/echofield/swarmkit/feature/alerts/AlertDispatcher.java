@@ -302,7 +302,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
       }
     }
     Instant now = clock.instant();
-    Entry first = entries.get(0);
+    Entry first = entries.getFirst();
     if (entries.size() > 1) {
       List<Alert> all = entries.stream().map(each -> each.queued.alert()).toList();
       return new Message(entries, times.summary(all, now));

@@ -132,8 +132,8 @@ final class AlertQueue {
     // Keep new alerts out of the summary, which only has room for the oldest texts.
     List<Entry> late = all.stream().filter(each -> !each.isFirstAttempt()).toList();
     boolean old =
-        !late.isEmpty() && late.get(0).queued.alert().time().isBefore(now.minus(SUMMARY_AGE));
-    return old || late.size() > INDIVIDUAL_ALERTS_MAX ? late : List.of(all.get(0));
+        !late.isEmpty() && late.getFirst().queued.alert().time().isBefore(now.minus(SUMMARY_AGE));
+    return old || late.size() > INDIVIDUAL_ALERTS_MAX ? late : List.of(all.getFirst());
   }
 
   /**

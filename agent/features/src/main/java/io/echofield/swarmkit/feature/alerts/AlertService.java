@@ -262,7 +262,7 @@ public final class AlertService implements AutoCloseable {
   }
 
   private Alert buildAlert(List<DueAlert> alerts, String text, Instant now) {
-    DueAlert alert = alerts.get(0);
+    DueAlert alert = alerts.getFirst();
     List<String> machines =
         alerts.stream()
             .flatMap(each -> each.machines().stream())

@@ -44,7 +44,7 @@ record AlertTimes(ZoneId zone) {
     StringBuilder text = new StringBuilder();
     text.append(notices.size())
         .append(" messages queued since ")
-        .append(format(notices.get(0).time(), now))
+        .append(format(notices.getFirst().time(), now))
         .append(": ");
     for (int i = 0; i < notices.size(); i++) {
       String part = notices.get(i).text();

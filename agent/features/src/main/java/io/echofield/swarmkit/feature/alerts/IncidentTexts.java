@@ -65,7 +65,7 @@ final class IncidentTexts {
   private String describeStart(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
-    AlertedMachine first = alert.machines().get(0);
+    AlertedMachine first = alert.machines().getFirst();
     String since = formatStartTime(alert, now);
     String battery = one ? describeBattery(first, "; its battery was at ") : "";
     Optional<String> stalledText = first.stalledTask().map(IncidentTexts::describeStalledTask);
@@ -125,7 +125,7 @@ final class IncidentTexts {
    * Returns what to do about lost files, uncollected files, or a ledger that outgrows heap or disk.
    */
   private static Optional<String> advice(DueAlert alert) {
-    AlertedMachine first = alert.machines().get(0);
+    AlertedMachine first = alert.machines().getFirst();
     return criticalReadings(first, Incident.readings(alert.subject())).stream()
         .limit(1)
         .filter(reading ->
@@ -175,12 +175,12 @@ final class IncidentTexts {
 
   private static String describeCritical(DueAlert alert) {
     List<AlertedMachine> machines = alert.machines();
-    AlertedMachine first = machines.get(0);
+    AlertedMachine first = machines.getFirst();
     List<Reading> faults = criticalReadings(first, Incident.readings(alert.subject()));
     String what =
         faults.isEmpty()
             ? first.name() + " is unwell" + formatChecks(alert)
-            : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
+            : MessageCatalog.of(ReadingReasons.of(first.name(), faults.getFirst()))
                 .replaceFirst("\\.$", "");
     List<String> others =
         faults.stream().map(Reading::name).map(ReadingText::subject).distinct().skip(1).toList();
@@ -343,7 +343,7 @@ final class IncidentTexts {
 
   /** Joins as many names as fit the length limit, followed by a count of the omitted names. */
   private static String joinTruncated(List<String> names, int characters) {
-    StringBuilder text = new StringBuilder(names.get(0));
+    StringBuilder text = new StringBuilder(names.getFirst());
     for (int i = 1; i < names.size(); i++) {
       if (text.length() + names.get(i).length() > characters) {
         return text + " and " + (names.size() - i) + " others";
@@ -360,7 +360,7 @@ final class IncidentTexts {
     }
     return alert
         .machines()
-        .get(0)
+        .getFirst()
         .carriedMillis()
         .map(millis ->
             ", as of %s (%s ago)"

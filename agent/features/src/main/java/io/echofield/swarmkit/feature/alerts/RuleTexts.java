@@ -33,7 +33,7 @@ final class RuleTexts {
    * @param alerts the alerts, oldest first
    */
   Alert format(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
-    Instant at = Instant.ofEpochMilli(alerts.get(0).time().wallMillis());
+    Instant at = Instant.ofEpochMilli(alerts.getFirst().time().wallMillis());
     String text;
     if (alerts.size() > 1) {
       text = summary(alerts, names, times.format(at, now));
@@ -41,7 +41,8 @@ final class RuleTexts {
       String when =
           at.isBefore(now.minus(LATE_THRESHOLD)) ? " (" + times.format(at, now) + ")" : "";
       text =
-          AlertText.shorten(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
+          AlertText.shorten(
+                  line(alerts.getFirst(), names), Alert.TEXT_CHARACTERS_MAX - when.length())
               + when;
     }
     // Use the same time for each retry, so that services recognise duplicates.

@@ -149,7 +149,7 @@ final class SseBroadcaster implements AutoCloseable {
 
   private long latestEventId() {
     List<Map<String, Object>> events = events(Map.of("limit", 1));
-    return events.isEmpty() ? 0 : ((Number) events.get(0).get("id")).longValue();
+    return events.isEmpty() ? 0 : ((Number) events.getFirst().get("id")).longValue();
   }
 
   /** Returns the events after the given ID, oldest first. */

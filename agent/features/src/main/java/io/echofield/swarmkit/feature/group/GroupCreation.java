@@ -235,7 +235,7 @@ final class GroupCreation {
     List<Author> one =
         client.query(
             node -> choice.isEmpty() ? List.of(node.self()) : choice.resolve(node).machines());
-    Author machine = restrictToGroup(earlier, choice, one, new ArrayList<>()).get(0);
+    Author machine = restrictToGroup(earlier, choice, one, new ArrayList<>()).getFirst();
     TaskView own =
         client
             .query(node -> earlier.taskOf(node, machine))
@@ -293,10 +293,10 @@ final class GroupCreation {
     List<Author> unable =
         found.keySet().stream().filter(machine -> found.get(machine).isError()).toList();
     if (unable.size() == found.size()) {
-      Result first = found.get(unable.get(0));
+      Result first = found.get(unable.getFirst());
       throw new CallRefusal(first.exit(), first.error(), first.nextStep());
     } else if (strict && !unable.isEmpty()) {
-      Result first = found.get(unable.get(0));
+      Result first = found.get(unable.getFirst());
       throw new CallRefusal(
           first.exit(),
           first.error() + ", so the roll would stop there",

@@ -102,7 +102,7 @@ final class GroupList {
     if (single.isEmpty()) {
       // If the group does not list the task, the next call gives it a row of its own.
       head.forEach(this::addGroup);
-      return groupedTasks.contains(sortKeys.get(0).task()) ? 1 : add(sortKeys.subList(0, 1));
+      return groupedTasks.contains(sortKeys.getFirst().task()) ? 1 : add(sortKeys.subList(0, 1));
     }
     return single.size();
   }

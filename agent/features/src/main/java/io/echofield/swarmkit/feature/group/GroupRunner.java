@@ -330,8 +330,8 @@ final class GroupRunner implements AutoCloseable {
             overdue.stream().map(member -> node.nameOf(member.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
       return Optional.of(RollStop.Cause.SILENT.of(names));
-    } else if (group.objection(node, overdue.get(0).index()).isPresent()) {
-      return Optional.of(describeFailure(node, group, overdue.get(0)));
+    } else if (group.objection(node, overdue.getFirst().index()).isPresent()) {
+      return Optional.of(describeFailure(node, group, overdue.getFirst()));
     }
     return Optional.of(names + " " + group.hook().missingProof());
   }

@@ -46,7 +46,8 @@ public final class CopyReport {
     List<Window> lacking = copy.missing(period);
     // As far as the peer has answered, it has no history before its first summary.
     long emptyUntil =
-        Math.min(first.orElse(nowMillis), lacking.isEmpty() ? nowMillis : lacking.get(0).from());
+        Math.min(
+            first.orElse(nowMillis), lacking.isEmpty() ? nowMillis : lacking.getFirst().from());
     List<Object> rows = new ArrayList<>();
     add(rows, List.of(new Window(period.from(), emptyUntil)), HistoryGap.NOT_KEPT, period);
     add(rows, lacking, gapReason, period);

@@ -156,7 +156,7 @@ final class HealthCargo implements Cargo, AfterCommitHook {
   @Override
   public List<Parcel> obsolete(List<Parcel> parcels) {
     Optional<Author> base = node.client().query(HealthCargo::baseOf);
-    return base.equals(Optional.of(parcels.get(0).destination())) ? List.of() : parcels;
+    return base.equals(Optional.of(parcels.getFirst().destination())) ? List.of() : parcels;
   }
 
   @Override

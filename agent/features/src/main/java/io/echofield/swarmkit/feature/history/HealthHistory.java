@@ -132,7 +132,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     bufferedCycles.add(sample);
     tenMinuteSampler.add(sample).ifPresent(hourSampler::add);
     if (bufferedCycles.size() > BUFFERED_CYCLES_MAX) {
-      bufferedCycles.remove(0);
+      bufferedCycles.removeFirst();
     }
     Map<String, HealthState> faults =
         findings.readings().stream()

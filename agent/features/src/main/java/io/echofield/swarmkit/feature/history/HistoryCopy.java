@@ -142,7 +142,7 @@ public final class HistoryCopy extends SampleStore {
         samples.stream()
             .filter(one -> new Window(from, gap.until()).has(one.fromMillis()))
             .toList();
-    long start = added.isEmpty() ? gap.from() : Math.min(gap.from(), added.get(0).fromMillis());
+    long start = added.isEmpty() ? gap.from() : Math.min(gap.from(), added.getFirst().fromMillis());
     HistorySlice slice = HistorySlice.of(new Window(start, gap.until()), added);
     if (before.isPresent()) {
       List<Sample> all = new ArrayList<>(hours.samples(before.get()));

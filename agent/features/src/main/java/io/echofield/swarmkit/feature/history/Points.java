@@ -60,7 +60,7 @@ final class Points {
     List<Point> all =
         samples.stream()
             .map(one ->
-                new Point(times.startMillis(one), times.endMillis(one), one.summaries().get(0)))
+                new Point(times.startMillis(one), times.endMillis(one), one.summaries().getFirst()))
             .filter(point -> point.to == SampleTimes.UNKNOWN || point.to >= sinceMillis)
             .toList();
     LongSummaryStatistics ends =

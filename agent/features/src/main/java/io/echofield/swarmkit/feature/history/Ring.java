@@ -174,7 +174,7 @@ final class Ring {
       bytes += Files.size(file);
     }
     while (!left.isEmpty() && (bytes > bytesMax || left.size() >= FILES_MAX)) {
-      Path oldest = left.remove(0);
+      Path oldest = left.removeFirst();
       bytes -= Files.size(oldest);
       Files.delete(oldest);
     }

@@ -120,7 +120,7 @@ public final class ArchiveFolder implements Archive {
     BundleReader.Visitor grouping =
         entries -> {
           for (Entry entry : entries) {
-            if (!run.isEmpty() && !run.get(0).key().equals(entry.key())) {
+            if (!run.isEmpty() && !run.getFirst().key().equals(entry.key())) {
               task.accept(List.copyOf(run));
               run.clear();
             }
@@ -156,7 +156,10 @@ public final class ArchiveFolder implements Archive {
         read(
             volumes.get(i),
             task -> {
-              if (task.get(0).key().filter(key -> wanted.test(key.bytes().longAt(0))).isPresent()
+              if (task.getFirst()
+                      .key()
+                      .filter(key -> wanted.test(key.bytes().longAt(0)))
+                      .isPresent()
                   || task.stream().anyMatch(alsoInclude)) {
                 found.addAll(task);
               }

@@ -132,7 +132,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
     } else if (keys.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(byTask(found).get(keys.get(0)));
+    return Optional.of(byTask(found).get(keys.getFirst()));
   }
 
   /** Groups archived entries by task, and adds entries that arrived after archiving. */

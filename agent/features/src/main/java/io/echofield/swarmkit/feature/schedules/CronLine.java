@@ -142,9 +142,9 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
 
   /** Returns advice for a line with too few or too many fields. */
   private static String advice(List<String> words) {
-    boolean named = NICKNAMES.containsKey(words.get(0)) || words.get(0).equals(REBOOT);
+    boolean named = NICKNAMES.containsKey(words.getFirst()) || words.getFirst().equals(REBOOT);
     int count = named ? 1 : FIELDS.size();
-    if (!named && words.get(0).startsWith("@")) {
+    if (!named && words.getFirst().startsWith("@")) {
       return "write @hourly, @daily, @weekly, @monthly, @yearly or @reboot";
     } else if (words.size() < count) {
       return "write minute, hour, day, month and weekday in quotes, like \"30 4 1,15 * *\"";

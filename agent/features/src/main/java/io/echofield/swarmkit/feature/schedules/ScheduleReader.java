@@ -190,7 +190,7 @@ public final class ScheduleReader {
             "days of the week, not " + Wording.quote(text),
             "write them like sun, mon-fri or [mon, thu]");
       }
-      DayOfWeek day = ends.get(0).orElseThrow();
+      DayOfWeek day = ends.getFirst().orElseThrow();
       days.add(day);
       while (day != ends.getLast().orElseThrow()) {
         day = day.plus(1);

@@ -47,7 +47,7 @@ final class SharedReport {
     versions.ignored().forEach(share -> ignored.add(ignoredRow(share, "no-operator")));
     List<Rollout> newest = new ArrayList<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
-      Rollout first = shares.get(0);
+      Rollout first = shares.getFirst();
       newest.add(first);
       // List the settings whose operators did not know about the version that took precedence.
       shares.stream()

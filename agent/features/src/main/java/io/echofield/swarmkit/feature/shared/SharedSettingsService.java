@@ -99,7 +99,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.BY_PRECEDENCE);
     Map<Rollout, MemberAnswer> answers = new LinkedHashMap<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
-      if (Rollout.matches(shares.get(0).label(), context.name().text(), configuration.labels())) {
+      if (Rollout.matches(
+          shares.getFirst().label(), context.name().text(), configuration.labels())) {
         choose(shares, wanted, answers);
       }
     }
@@ -169,7 +170,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
       if (fault.isEmpty()) {
         wanted.put(share, text);
         return;
-      } else if (share.equals(shares.get(0))) {
+      } else if (share.equals(shares.getFirst())) {
         refused.put(share, new MemberAnswer(MemberAnswer.State.REFUSED, fault.get()));
       }
     }
@@ -221,7 +222,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     } catch (NodeConfiguration.UnusableSettingsException e) {
       LOG.warn("shared-settings=not-applied reason=\"{}\"", String.valueOf(e.getCause()));
       if (trial.suspects().size() == 1) {
-        failureById.put(trial.suspects().get(0).id(), e.getMessage());
+        failureById.put(trial.suspects().getFirst().id(), e.getMessage());
       } else {
         trial.suspects().forEach(text -> failedTogether.add(text.id()));
       }

@@ -68,7 +68,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
 
   /** Returns the newest settings of each label. */
   Stream<Rollout> newest() {
-    return byLabel().values().stream().map(ofLabel -> ofLabel.get(0));
+    return byLabel().values().stream().map(ofLabel -> ofLabel.getFirst());
   }
 
   /**

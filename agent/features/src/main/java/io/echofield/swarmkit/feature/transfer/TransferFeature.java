@@ -131,7 +131,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     List<Link> links = driver.links();
     // Gateways and nodes that publish a feed forward other nodes' packets.
     boolean forwards =
-        links.size() > 1 || (links.size() == 1 && core.publishesFeed(links.get(0).name()));
+        links.size() > 1 || (links.size() == 1 && core.publishesFeed(links.getFirst().name()));
     synchronized (this) {
       knownLinks = links;
       expectsFiles = !open.isEmpty() || (forwards && !core.roster().isOpen());

@@ -149,7 +149,7 @@ final class PluginNumbers {
   }
 
   private static String abbreviate(List<String> labels) {
-    return labels.get(0) + (labels.size() > 1 ? " and " + (labels.size() - 1) + " more" : "");
+    return labels.getFirst() + (labels.size() > 1 ? " and " + (labels.size() - 1) + " more" : "");
   }
 
   private Reading add(String name, long milli) {

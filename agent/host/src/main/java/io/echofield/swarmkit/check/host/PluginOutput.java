@@ -21,7 +21,7 @@ record PluginOutput(String output, String errors) {
     List<String> outputLines = statusLines(output);
     List<String> errorLines = statusLines(errors);
     if (!outputLines.isEmpty()) {
-      return outputLines.get(0);
+      return outputLines.getFirst();
     } else if (errorLines.isEmpty()) {
       return "";
     }

@@ -94,7 +94,7 @@ final class ReachCheck implements DetailedCheck {
     List<String> different = errorByTarget.values().stream().distinct().toList();
     if (different.size() == 1) {
       return (errorByTarget.size() == 1 ? "" : "none of " + errorByTarget.size() + ": ")
-          + different.get(0);
+          + different.getFirst();
     }
     List<String> lines = new ArrayList<>();
     errorByTarget.forEach((target, fault) -> lines.add(target + ": " + fault));

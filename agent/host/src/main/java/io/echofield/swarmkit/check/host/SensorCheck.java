@@ -98,6 +98,6 @@ final class SensorCheck implements DetailedCheck {
     return crossed.isEmpty()
         ? NamedFindings.detail(new Reading(name, milli, HealthState.OK, unit), "")
         : NamedFindings.of(
-            new Reading(name, milli, crossed.get(0).state(), unit), crossed.get(0).text());
+            new Reading(name, milli, crossed.getFirst().state(), unit), crossed.getFirst().text());
   }
 }

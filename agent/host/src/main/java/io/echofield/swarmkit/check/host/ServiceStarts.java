@@ -17,7 +17,7 @@ final class ServiceStarts {
   private boolean probeSucceeded;
 
   void observe(Service service, long nowNanos) {
-    long pid = service.pids().isEmpty() ? 0 : service.pids().get(0);
+    long pid = service.pids().isEmpty() ? 0 : service.pids().getFirst();
     if (pid != 0 && pid != mainPid) {
       mainPid = pid;
       probeSucceeded = false;

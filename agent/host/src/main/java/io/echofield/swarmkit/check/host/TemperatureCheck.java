@@ -68,7 +68,7 @@ public final class TemperatureCheck implements DetailedCheck {
     Reading reading = new Reading("temp_c", highest, hysteresis.classify(highest));
     SortedMap<String, String> reasons = new TreeMap<>();
     if (reading.state() != HealthState.OK) {
-      reasons.put(reading.name(), "sensor " + hottest.get().names().get(0));
+      reasons.put(reading.name(), "sensor " + hottest.get().names().getFirst());
     }
     return new Findings(List.of(reading), List.of(), reasons);
   }

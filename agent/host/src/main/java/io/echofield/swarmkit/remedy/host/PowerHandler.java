@@ -79,7 +79,7 @@ public final class PowerHandler implements RemediationHandler {
     all.add(List.of("sbin/shutdown", operation.equals(REBOOT) ? "-r" : "-h", "now"));
     all.add(List.of("sbin/" + operation));
     for (List<String> command : all) {
-      Path program = root.resolve(command.get(0));
+      Path program = root.resolve(command.getFirst());
       if (Files.isExecutable(program)) {
         List<String> found = new ArrayList<>(command);
         found.set(0, program.toString());

@@ -52,12 +52,12 @@ public final class ProgramHandler implements RemediationHandler {
             return words;
           });
     }
-    boolean daemon = Parameters.flag(parameters, "daemon") || startsServices(words.get(0));
+    boolean daemon = Parameters.flag(parameters, "daemon") || startsServices(words.getFirst());
     if (dryRun) {
       MachineCall.runWithin(
           deadlineNanos,
           end -> {
-            Program.check(words.get(0));
+            Program.check(words.getFirst());
             return words;
           });
       return OneLine.result("would run " + String.join(" ", words));
@@ -69,7 +69,7 @@ public final class ProgramHandler implements RemediationHandler {
                 daemon
                     ? Program.launchScriptWithInput(words, "", end)
                     : Program.runScript(words, end));
-    return result(words.get(0), ended, daemon);
+    return result(words.getFirst(), ended, daemon);
   }
 
   /**

@@ -72,7 +72,7 @@ public final class RestartHandler implements RemediationHandler {
 
   private static String describeProcess(Services.RestartResult restarted) {
     Service now = restarted.service();
-    String process = now.pids().isEmpty() ? now.reason() : "process " + now.pids().get(0);
+    String process = now.pids().isEmpty() ? now.reason() : "process " + now.pids().getFirst();
     return restarted.remark().isEmpty() ? process : process + "; " + restarted.remark();
   }
 }

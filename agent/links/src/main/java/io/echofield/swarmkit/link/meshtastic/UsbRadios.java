@@ -55,6 +55,6 @@ final class UsbRadios {
                   .map(port -> "meshtastic: " + port)
                   .collect(Collectors.joining(" or ")));
     }
-    return radios.get(0);
+    return radios.getFirst();
   }
 }

@@ -92,7 +92,7 @@ final class IdleLimit {
 
   /** Records that a connection was dead after this idle time. */
   void recordFailure(long idleMillis, long monoMillis) {
-    if (idleMillis < steps.get(0)) {
+    if (idleMillis < steps.getFirst()) {
       return; // No network drops an idle connection this soon, so the cause was something else.
     }
     boolean wasTrial = step > confirmedStep && idleMillis >= millis();

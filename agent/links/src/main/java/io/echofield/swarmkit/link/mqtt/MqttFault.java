@@ -175,7 +175,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
             (address, failure) -> faults.add(ofDial(failure, parties.withAddress(address.text()))));
     return new MqttFault(
         faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
-        faults.get(0).advice(),
+        faults.getFirst().advice(),
         faults.stream().allMatch(MqttFault::isPersistent));
   }
 

@@ -149,7 +149,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   }
 
   private boolean hasType(String type) {
-    return keys.get(0).privateKey().getAlgorithm().equals(type);
+    return keys.getFirst().privateKey().getAlgorithm().equals(type);
   }
 
   private static Optional<String> serverName(SSLSession handshake) {

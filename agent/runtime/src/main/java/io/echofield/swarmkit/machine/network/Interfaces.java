@@ -110,7 +110,7 @@ public final class Interfaces {
     Optional<NetworkManager> manager = NetworkManager.of(name, index, root, deadlineNanos);
     if (manager.isPresent()) {
       manager.get().restart(deadlineNanos);
-      return "by " + manager.get().upCommand().get(0);
+      return "by " + manager.get().upCommand().getFirst();
     }
     NetworkSetup.runIp(deadlineNanos, "link", "set", "dev", name, "down");
     NetworkSetup.runIp(deadlineNanos, "link", "set", "dev", name, "up");

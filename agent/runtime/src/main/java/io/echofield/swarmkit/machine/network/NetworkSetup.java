@@ -209,7 +209,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
     }
     if (!failures.isEmpty()) {
       int restoredCount = missing.size() - failures.size();
-      IOException first = failures.get(0);
+      IOException first = failures.getFirst();
       throw new IOException(
           "restored " + restoredCount + " of " + missing.size() + " routes: " + first.getMessage(),
           first);

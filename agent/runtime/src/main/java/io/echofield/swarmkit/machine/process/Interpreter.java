@@ -57,14 +57,14 @@ record Interpreter(List<String> words, boolean needsConversion) {
       return Optional.empty();
     }
     List<String> lines = List.of(head.get().split("\n", -1));
-    String first = lines.get(0) + (lines.size() > 1 ? "\n" : "");
+    String first = lines.getFirst() + (lines.size() > 1 ? "\n" : "");
     boolean needsConversion = !startsWith(program, first.getBytes(UTF_8));
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       String location = program + ", line " + (i + 1) + ": ";
       if (line.startsWith("#!")) {
         List<String> words = List.of(line.substring(2).strip().split("[ \t]+", 2));
-        Path interpreter = requireInterpreter(words.get(0), location);
+        Path interpreter = requireInterpreter(words.getFirst(), location);
         boolean isPlain =
             first.startsWith("#!")
                 && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
@@ -112,7 +112,7 @@ record Interpreter(List<String> words, boolean needsConversion) {
    * folder}.
    */
   List<String> command(List<String> script, WorkFolder folder) throws IOException {
-    Path file = Path.of(script.get(0));
+    Path file = Path.of(script.getFirst());
     if (needsConversion) {
       file = folder.write(file.getFileName().toString(), readScript(file));
     }

@@ -295,12 +295,12 @@ public final class Program {
   private static Result script(
       List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {
-    ProgramFile.check(command.get(0));
+    ProgramFile.check(command.getFirst());
     // Health checks run too often for a full repair, so they repair only a missing home.
     ScriptHome.of(System.getenv())
         .filter(home -> !options.isCheck() || !Files.exists(home.path()))
         .ifPresent(ScriptHome::repair);
-    Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
+    Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.getFirst()));
     if (interpreter.isEmpty()) {
       return runChecked(command, input, options.ofScript(), deadlineNanos);
     }
@@ -313,7 +313,7 @@ public final class Program {
 
   private static Result run(List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {
-    ProgramFile.check(command.get(0));
+    ProgramFile.check(command.getFirst());
     return runChecked(command, input, options, deadlineNanos);
   }
 

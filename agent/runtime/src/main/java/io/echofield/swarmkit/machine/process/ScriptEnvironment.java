@@ -80,7 +80,7 @@ final class ScriptEnvironment {
 
   /** Wraps the command so that it starts with no signal ignored, if the machine supports it. */
   static List<String> withDefaultSignals(List<String> command) {
-    return EnvSupport.RESETS_SIGNALS && !command.get(0).contains("=")
+    return EnvSupport.RESETS_SIGNALS && !command.getFirst().contains("=")
         ? Stream.concat(RESET_SIGNALS_PREFIX.stream(), command.stream()).toList()
         : command;
   }

@@ -369,7 +369,7 @@ final class InitScripts implements ServiceManager {
       throws IOException {
     Service service = stateFromPidFile(name, file, facts);
     if (!service.pids().isEmpty()) {
-      ProcessTable.stat(service.pids().get(0))
+      ProcessTable.stat(service.pids().getFirst())
           .ifPresent(main -> lastProcesses.put(name, main, stableProgramName(main)));
       return service;
     }

@@ -95,7 +95,7 @@ public final class ManagedUnits {
             .isEmpty()) {
       throw new IOException("systemd knows no process of it");
     }
-    return unit.units("Id").get(0).replaceFirst("\\.service$", "");
+    return unit.units("Id").getFirst().replaceFirst("\\.service$", "");
   }
 
   /**

@@ -102,7 +102,7 @@ final class PidFileParser {
     List<String> folders = findAll(CD_COMMAND, text).distinct().toList();
     return file.startsWith("/") || folders.size() != 1
         ? file
-        : Path.of(folders.get(0)).resolve(file).normalize().toString();
+        : Path.of(folders.getFirst()).resolve(file).normalize().toString();
   }
 
   private static List<String> usablePaths(List<String> files) {

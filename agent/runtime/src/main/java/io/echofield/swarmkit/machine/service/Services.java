@@ -233,7 +233,7 @@ public final class Services {
           earlierDeadline(
               earlierDeadline(end, start, SIGTERM_BUSY_MILLIS), idleSince, SIGTERM_IDLE_MILLIS);
       if (!sigtermSent && !left.isEmpty() && System.nanoTime() - sigtermNanos >= 0) {
-        ProcessTable.terminate(left.get(0));
+        ProcessTable.terminate(left.getFirst());
         sigtermSent = true;
       }
     }

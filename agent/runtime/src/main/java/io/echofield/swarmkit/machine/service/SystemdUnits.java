@@ -74,7 +74,7 @@ final class SystemdUnits implements ServiceManager {
   }
 
   private static long main(Service service) {
-    return service.pids().isEmpty() ? 0 : service.pids().get(0);
+    return service.pids().isEmpty() ? 0 : service.pids().getFirst();
   }
 
   private UnitRestarts history(String name) {
@@ -206,7 +206,7 @@ final class SystemdUnits implements ServiceManager {
     }
     return triggers.isEmpty()
         ? withState(service, Service.State.STOPPED, unit.state())
-        : withState(service, Service.State.RUNS, "waits for " + triggers.get(0));
+        : withState(service, Service.State.RUNS, "waits for " + triggers.getFirst());
   }
 
   private static boolean isOnDemandTrigger(String trigger) {

@@ -119,7 +119,7 @@ public final class AgentChoice {
         "this machine has no node " + typed + ", only " + MessageCatalog.joinNames(localNames),
         "if it is on another machine, run the command there, or see: echofield why node "
             + typed
-            + (localNames.size() == 1 ? "" : " -n " + ShellWord.of(localNames.get(0))));
+            + (localNames.size() == 1 ? "" : " -n " + ShellWord.of(localNames.getFirst())));
   }
 
   private static Failure serviceStopped() {
@@ -241,7 +241,7 @@ public final class AgentChoice {
     if (agents.stream().map(RunningAgent::node).distinct().count() == 1) {
       return new Failure(
           Exit.USAGE,
-          agents.size() + " nodes called " + agents.get(0).node() + " are running",
+          agents.size() + " nodes called " + agents.getFirst().node() + " are running",
           "choose one with "
               + agents.stream()
                   .map(agent -> "--data-dir " + ShellWord.of(agent.dataDir().toString()))
@@ -438,7 +438,7 @@ public final class AgentChoice {
     List<Path> others = otherDataFolders(globals, loaded);
     if (others.size() == 1) {
       return RequiredSettings.load(
-          flags.with(Flag.NODE_ID, others.get(0).getFileName().toString()));
+          flags.with(Flag.NODE_ID, others.getFirst().getFileName().toString()));
     }
     Optional<String> fault = targetsService(globals) ? ServiceNode.configError() : Optional.empty();
     if (fault.isPresent()) {

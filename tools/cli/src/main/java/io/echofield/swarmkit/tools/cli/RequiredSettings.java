@@ -47,6 +47,6 @@ public final class RequiredSettings {
         faults.size() == 1
             ? ""
             : "and " + (faults.size() - 1) + " more: echofield config check" + file;
-    return new Failure(flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line(), more);
+    return new Failure(flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.getFirst().line(), more);
   }
 }

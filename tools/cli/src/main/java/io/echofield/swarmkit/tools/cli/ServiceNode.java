@@ -63,7 +63,8 @@ public final class ServiceNode {
     return read(AgentFlags.none())
         .flatMap(result ->
             result.fold(
-                loaded -> Optional.empty(), faulty -> Optional.of(faulty.faults().get(0).line())));
+                loaded -> Optional.empty(),
+                faulty -> Optional.of(faulty.faults().getFirst().line())));
   }
 
   /**

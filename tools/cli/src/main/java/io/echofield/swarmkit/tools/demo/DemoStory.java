@@ -92,8 +92,9 @@ final class DemoStory {
     narrate("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
     swarm.createKeys();
     swarm.startFirst();
-    List<DemoSnapshot> first = await("the broker starts", snapshots -> port(snapshots.get(0)) > 0);
-    report.brokerPort = port(first.get(0));
+    List<DemoSnapshot> first =
+        await("the broker starts", snapshots -> port(snapshots.getFirst()) > 0);
+    report.brokerPort = port(first.getFirst());
     swarm.startOthers(report.brokerPort);
     List<DemoSnapshot> all = await("all nodes are connected", DemoStory::allConnected);
     report.startMillis = elapsedMillis();
@@ -115,7 +116,7 @@ final class DemoStory {
     }
     narrate("Each node added a task for the next one.");
     List<DemoSnapshot> done = await("the tasks are done", this::hasConverged);
-    narrate("All are done, and all ledgers have the hash " + shortHash(done.get(0)) + ".");
+    narrate("All are done, and all ledgers have the hash " + shortHash(done.getFirst()) + ".");
     showMilestone(done);
   }
 
@@ -132,8 +133,9 @@ final class DemoStory {
     narrate("Killed the shop service that " + shopNode + " monitors. Its orders pile up.");
     // On a slow machine, the entire outage may fall between two polls.
     Predicate<List<DemoSnapshot>> critical =
-        snapshots -> snapshots.get(0).stateOf(shopNode).equals("critical");
-    Predicate<List<DemoSnapshot>> repaired = snapshots -> repairTask(snapshots.get(0)).isPresent();
+        snapshots -> snapshots.getFirst().stateOf(shopNode).equals("critical");
+    Predicate<List<DemoSnapshot>> repaired =
+        snapshots -> repairTask(snapshots.getFirst()).isPresent();
     if (critical.test(await("the service failure is detected", critical.or(repaired)))) {
       narrate(
           Texts.format(
@@ -141,7 +143,7 @@ final class DemoStory {
               observer.name(), shopNode, swarm.shop().pendingOrders()));
     }
     List<DemoSnapshot> cured = await("the shop is open again", repaired);
-    String id = repairTask(cured.get(0)).orElseThrow().id();
+    String id = repairTask(cured.getFirst()).orElseThrow().id();
     report.repairMillis = elapsedMillis() - killed;
     report.tasks.add(new DemoTask(id, START_SHOP, shopNode, shopNode, "repair"));
     narrate(
@@ -229,7 +231,7 @@ final class DemoStory {
     report.ledgersDiffered = true;
     List<DemoSnapshot> split = await("the cut ends", snapshots -> elapsedMillis() >= endMillis);
     report.ledgersDiffered = countDistinctHashes(split) > 1;
-    DemoSnapshot near = split.get(0);
+    DemoSnapshot near = split.getFirst();
     DemoSnapshot far = last(split);
     narrate(
         "The ledgers differ: %s here, %s on %s; %s sees %s as %s."
@@ -253,7 +255,7 @@ final class DemoStory {
                 + " are done.",
             TimeText.tenths(report.convergeMillis),
             same.size(),
-            shortHash(same.get(0)),
+            shortHash(same.getFirst()),
             report.tasks.size()));
     showMilestone(same);
     List<DemoSnapshot> end = awaitData("the backlog is home", snapshots -> isBacklogHome());
@@ -409,7 +411,7 @@ final class DemoStory {
         snapshots.stream().flatMap(snapshot -> snapshot.badReadings().stream()).toList();
     if (!why.isEmpty() && !hasExplainedDegraded) {
       hasExplainedDegraded = true;
-      narrate("Degraded: " + why.get(0) + " on this machine. The demo still works.");
+      narrate("Degraded: " + why.getFirst() + " on this machine. The demo still works.");
     }
   }
 

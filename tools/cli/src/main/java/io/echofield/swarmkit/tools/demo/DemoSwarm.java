@@ -97,7 +97,7 @@ final class DemoSwarm implements AutoCloseable {
 
   /** Returns the base, which has the swarm's broker and collects the station's data. */
   DemoNode first() {
-    return nodes.get(0);
+    return nodes.getFirst();
   }
 
   /** Returns the node that monitors the shop. */

@@ -129,7 +129,7 @@ final class StoryPage {
   }
 
   private void appendData(StringBuilder page, DemoReport report, TankChart chart, String station) {
-    String base = report.snapshots().get(0).node();
+    String base = report.snapshots().getFirst().node();
     page.append("<div><h2>The tank at ").append(escapeHtml(station)).append("</h2>\n<p>");
     page.append(escapeHtml(report.describeData(base))).append("</p>\n").append(chart.svg());
     page.append("\n<p class=\"small\">Its level over time, from the CSV file on ");

@@ -59,7 +59,7 @@ record TankChart(List<Level> levels, long untilMillis) {
 
   /** Returns the level at evenly spaced times, or {@link #GAP}. */
   private int[] columns(int count) {
-    long from = levels.get(0).wallMillis();
+    long from = levels.getFirst().wallMillis();
     int[] columns = new int[count];
     int at = 0;
     for (int x = 0; x < count; x++) {

@@ -205,7 +205,7 @@ public final class AgentDiagnoses {
             all ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
             found + "; " + MessageCatalog.joinNames(uninformed) + " may still use the old one",
             "a member without the new address needs a new invitation",
-            "echofield swarm invite " + uninformed.get(0)));
+            "echofield swarm invite " + uninformed.getFirst()));
   }
 
   /** Reports the first machine that should be back by now. */
@@ -250,7 +250,7 @@ public final class AgentDiagnoses {
             "%d of %s not reachable: %s",
             gone.size(), Plural.of(peers.size(), "node"), MessageCatalog.joinNames(gone)),
         "",
-        "echofield why node " + gone.get(0));
+        "echofield why node " + gone.getFirst());
   }
 
   private static Diagnosis checkHealth(NodeHealth answer) {

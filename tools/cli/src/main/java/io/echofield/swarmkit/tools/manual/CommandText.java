@@ -74,6 +74,6 @@ public record CommandText(
 
   /** Returns the first sentence without its full stop, for lists of commands. */
   String summary() {
-    return description.isEmpty() ? "" : description.get(0).replaceFirst("\\.$", "");
+    return description.isEmpty() ? "" : description.getFirst().replaceFirst("\\.$", "");
   }
 }

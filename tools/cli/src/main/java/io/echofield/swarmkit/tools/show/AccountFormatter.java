@@ -50,7 +50,7 @@ public final class AccountFormatter {
               + CERTIFICATE_FILE;
     }
     String tool = read.isEmpty() ? "mosquitto_pub" : "mosquitto_sub";
-    String topic = read.isEmpty() ? topic(answer.texts("write").get(0)) : read.get(0);
+    String topic = read.isEmpty() ? topic(answer.texts("write").getFirst()) : read.getFirst();
     return lines
         .add(tool + address + " \\")
         .add("  -u " + ShellWord.of(name) + " -P " + answer.text("password") + " \\")

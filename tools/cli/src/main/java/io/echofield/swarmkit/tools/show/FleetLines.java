@@ -134,7 +134,7 @@ final class FleetLines {
 
   /** Returns the explanation without the {@link #furtherProblems}. */
   static String ownWhy(ProblemRow problem) {
-    return problem.whyParts().map(parts -> parts.get(0)).or(problem::why).orElse("");
+    return problem.whyParts().map(parts -> parts.getFirst()).or(problem::why).orElse("");
   }
 
   /** Returns the machine's other problems, each with its next step. */

@@ -26,7 +26,7 @@ public final class Lists {
     boolean isCommon = versions.size() == 1 && !versions.contains("-");
     return new Lines()
         .addAll(nodes(list.nodes(), colours, now))
-        .addSection(isCommon ? List.of("Version of all nodes: " + versions.get(0)) : List.of())
+        .addSection(isCommon ? List.of("Version of all nodes: " + versions.getFirst()) : List.of())
         .addSection(StatusFormatter.problems(list.problems().orElse(List.of()), colours, now))
         .fit(colours);
   }

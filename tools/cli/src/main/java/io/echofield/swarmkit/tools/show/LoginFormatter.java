@@ -19,7 +19,7 @@ public final class LoginFormatter {
     List<String> remoteLinks = answer.texts("elsewhere");
     List<String> lines = new ArrayList<>();
     if (withQrCode && !remoteLinks.isEmpty()) {
-      lines.addAll(QrText.lines(remoteLinks.get(0), colours));
+      lines.addAll(QrText.lines(remoteLinks.getFirst(), colours));
     }
     lines.addAll(remoteLinks);
     lines.add(answer.text("link"));

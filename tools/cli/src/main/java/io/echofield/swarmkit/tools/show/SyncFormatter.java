@@ -28,7 +28,7 @@ public final class SyncFormatter {
             ? answer.fill(
                 "{for} has confirmed all entries; the file only lists what this node has.")
             : size + ", all written to the disk.";
-    String name = files.get(0).substring(files.get(0).lastIndexOf('/') + 1);
+    String name = files.getFirst().substring(files.getFirst().lastIndexOf('/') + 1);
     return new Lines()
         .add(files.toArray(String[]::new))
         .addParagraph(what)

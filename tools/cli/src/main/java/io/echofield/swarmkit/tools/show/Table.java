@@ -91,7 +91,7 @@ public final class Table {
     int[] widths = widths();
     List<String> lines = new ArrayList<>(rows.size() + 1);
     List<Cell> top = headings.stream().map(text -> new Cell(text, colours.bold(text))).toList();
-    lines.add(fit(top, widths).get(0));
+    lines.add(fit(top, widths).getFirst());
     for (List<Cell> row : rows) {
       lines.addAll(fit(row, widths));
     }

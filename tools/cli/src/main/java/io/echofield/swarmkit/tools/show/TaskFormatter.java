@@ -240,8 +240,8 @@ public final class TaskFormatter {
    */
   private static String targetNode(TaskRow task) {
     List<String> labels = task.labels();
-    return labels.size() == 1 && labels.get(0).startsWith(NODE_LABEL)
-        ? labels.get(0).substring(NODE_LABEL.length())
+    return labels.size() == 1 && labels.getFirst().startsWith(NODE_LABEL)
+        ? labels.getFirst().substring(NODE_LABEL.length())
         : task.target();
   }
 

@@ -56,7 +56,7 @@ public final class NodeTraining {
     try {
       await(broker::hasMessages);
       await(() -> !agents(data).isEmpty());
-      RunningAgent node = agents(data).get(0);
+      RunningAgent node = agents(data).getFirst();
       call(node, "task.add", "{\"action\": \"notify\", \"params\": {\"text\": \"training\"}}");
       await(() -> call(node, "task.list", "{\"status\": \"done\"}").contains("notify"));
       call(node, "status", "{}");

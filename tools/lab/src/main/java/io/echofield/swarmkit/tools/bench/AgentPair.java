@@ -109,7 +109,7 @@ final class AgentPair implements AutoCloseable {
 
   /** Returns the time from adding a task for the van until the base shows it as done. */
   double taskSeconds() throws IOException, InterruptedException {
-    String id = base.addNotifyTasks(VAN, List.of("check the pump")).get(0);
+    String id = base.addNotifyTasks(VAN, List.of("check the pump")).getFirst();
     return Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
   }
 

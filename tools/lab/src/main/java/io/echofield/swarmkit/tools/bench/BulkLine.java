@@ -159,7 +159,8 @@ final class BulkLine implements Benchmark {
         isUnlimited()
             ? SyncthingCollector::new
             : (home, source) -> new RsyncCollector(home, source, files.isText());
-    trials.add(new Trial(ways.get(0), program, home -> CollectRun.measure(workload, other, home)));
+    trials.add(
+        new Trial(ways.getFirst(), program, home -> CollectRun.measure(workload, other, home)));
     return new Plan(
         0,
         trials,
@@ -185,7 +186,7 @@ final class BulkLine implements Benchmark {
         trials.stream().anyMatch(trial -> trial.side().equals(baseline))
             ? ways
             : List.<String>of()) {
-      String theirs = baseline.equals(Build.EARLIER) ? way : ways.get(0);
+      String theirs = baseline.equals(Build.EARLIER) ? way : ways.getFirst();
       goals.keySet().stream()
           .sorted(Comparator.comparing(Metric::name))
           .map(metric ->

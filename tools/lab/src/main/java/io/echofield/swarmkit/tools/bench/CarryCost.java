@@ -91,7 +91,7 @@ final class CarryCost implements Benchmark {
     if (!Syncthing.isInstalled()) {
       return new Plan(0, trials, List.of(), Map.of(), Syncthing.MISSING, List.of());
     }
-    CollectRun.Workload direct = new CollectRun.Workload(ways.get(0).text, files, 0, false);
+    CollectRun.Workload direct = new CollectRun.Workload(ways.getFirst().text, files, 0, false);
     trials.add(
         new Trial(
             direct.name(),

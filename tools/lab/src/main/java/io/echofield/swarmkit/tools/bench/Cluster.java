@@ -208,7 +208,7 @@ final class Cluster implements Benchmark {
       Measurement traffic =
           new Measurement(TRAFFIC, 2 * (loopbackBytes() - bytes) / 1e3 / nodeMinutes);
       Measurement cpu = new Measurement(CPU, (fleet.cpuNanos() - nanos) / 1e6 / nodeMinutes);
-      SerfAgent.Answers answers = fleet.agents().get(0).queryAll(names.size());
+      SerfAgent.Answers answers = fleet.agents().getFirst().queryAll(names.size());
       return List.of(
           traffic,
           cpu,

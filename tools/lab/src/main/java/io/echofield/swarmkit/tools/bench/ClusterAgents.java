@@ -146,7 +146,7 @@ final class ClusterAgents implements AutoCloseable {
   }
 
   private AgentCalls operator() {
-    return agents.get(0);
+    return agents.getFirst();
   }
 
   /**

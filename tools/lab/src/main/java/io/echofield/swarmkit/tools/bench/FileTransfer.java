@@ -208,7 +208,7 @@ final class FileTransfer implements Benchmark {
   /** Measures the same transfer with rsync, whose daemon neither encrypts nor signs. */
   private static List<Measurement> measureRsync(Path folder, List<Path> files, long rate)
       throws IOException, InterruptedException {
-    Path file = files.get(0);
+    Path file = files.getFirst();
     Path to = Files.createDirectory(folder.resolve("maps"));
     int port = FreePort.find();
     Rsync daemon = Rsync.serve(folder, file.getParent(), port);
@@ -289,8 +289,8 @@ final class FileTransfer implements Benchmark {
         descriptorsMax = Math.max(descriptorsMax, pair.van().descriptors());
         if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(AgentPair.WAIT_MILLIS_MAX)) {
           throw new IOException("timed out waiting for the files");
-        } else if (pair.isDone(tasks.get(0))) {
-          tasks.remove(0);
+        } else if (pair.isDone(tasks.getFirst())) {
+          tasks.removeFirst();
         } else if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(5L * (delays.size() + 1))) {
           delays.add(pair.taskSeconds());
         } else {
@@ -354,7 +354,7 @@ final class FileTransfer implements Benchmark {
    * CPU time.
    */
   private static void awaitPut(AgentPair pair, Path file) throws IOException, InterruptedException {
-    String task = pair.base().call("file.list", Map.of()).docs("transfers").get(0).text("id");
+    String task = pair.base().call("file.list", Map.of()).docs("transfers").getFirst().text("id");
     Path copy = pair.filesFolder().resolve(file.getFileName());
     AtomicInteger polls = new AtomicInteger();
     Wait.until(

@@ -94,7 +94,7 @@ final class ForgettingLedger implements Benchmark {
               workload(totalTasks / part),
               Trial.OURS,
               where -> {
-                if (part == DIVISORS.get(0)) {
+                if (part == DIVISORS.getFirst()) {
                   agingSwarm.set(new AgingSwarm(folder.resolve("swarm"), totalTasks));
                 }
                 agingSwarm.get().growTo(totalTasks / part);
@@ -107,7 +107,7 @@ final class ForgettingLedger implements Benchmark {
                 BenchTarget.relative(
                     FACTOR_MAX,
                     new Series(workload(totalTasks), Trial.OURS, metric),
-                    new Series(workload(totalTasks / DIVISORS.get(0)), Trial.OURS, metric)))
+                    new Series(workload(totalTasks / DIVISORS.getFirst()), Trial.OURS, metric)))
             .toList();
     return new Plan(0, trials, targets, Map.of("broker", FieldBroker.availableKind()));
   }
@@ -140,7 +140,7 @@ final class ForgettingLedger implements Benchmark {
             WAIT_MILLIS_MAX,
             () -> base.call("swarm.keep", Map.of()).docs("waiting_for").size() == 1);
         Map<String, Object> question = Map.of("action", KeepPoll.TYPE.action().text());
-        String id = base.call("task.list", question).docs("tasks").get(0).text("id");
+        String id = base.call("task.list", question).docs("tasks").getFirst().text("id");
         load.queueNote(new TaskId(Bytes.ofHex(id)).key(), KeepPoll.ANSWER);
       }
     }

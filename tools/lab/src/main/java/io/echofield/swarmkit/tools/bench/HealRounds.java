@@ -193,7 +193,7 @@ final class HealRounds implements Benchmark {
       all.add(swarm.cell("cell-" + i, SyncPair.LAN));
     }
     VirtualCell otherRoot = all.get(cells);
-    VirtualNode bridge = swarm.node(all.get(0), otherRoot);
+    VirtualNode bridge = swarm.node(all.getFirst(), otherRoot);
     for (int i = 1; i < nodes; i++) {
       int half = 2 * i < nodes ? 0 : 1;
       int index = i - half * (nodes / 2);

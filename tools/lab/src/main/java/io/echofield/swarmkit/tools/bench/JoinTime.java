@@ -71,7 +71,7 @@ final class JoinTime implements Benchmark {
                   WORKLOAD,
                   side,
                   _ -> {
-                    String next = turns.remove(0);
+                    String next = turns.removeFirst();
                     turns.add(next);
                     return join(fleet, next, names);
                   }));

@@ -103,7 +103,7 @@ final class LargeLedger implements Benchmark {
             BenchTarget.relative(
                 FACTOR_MAX,
                 new Series(workload(values.getInt(TASKS)), Trial.OURS, metric),
-                new Series(workload(sizes.get(0)), Trial.OURS, metric)));
+                new Series(workload(sizes.getFirst()), Trial.OURS, metric)));
       }
       return new Plan(0, trials, targets, Map.of(), Map.of(), List.of(broker));
     } catch (Exception e) {
@@ -125,7 +125,7 @@ final class LargeLedger implements Benchmark {
       throws Exception {
     LinkName link;
     try (FieldNode node = swarm.start(TEMPLATE_NODE, flags)) {
-      link = new LinkName(node.call("link.list", Map.of()).docs("links").get(0).text("name"));
+      link = new LinkName(node.call("link.list", Map.of()).docs("links").getFirst().text("name"));
     }
     Path store = new NodeFolders(swarm.dataDir(TEMPLATE_NODE)).store();
     FinishedTaskLoad load =

@@ -53,7 +53,7 @@ final class MergeRun {
    */
   MergeRun(SwarmHash hash, EntryCodec codec, Verifier verifier, List<? extends Signer> members) {
     this.codec = codec;
-    RosterState roster = new RosterState(hash, verifier, Optional.empty(), members.get(0));
+    RosterState roster = new RosterState(hash, verifier, Optional.empty(), members.getFirst());
     members.forEach(member -> roster.learnKey(member.publicKey()));
     this.ledger = new Ledger(hash, roster, store, List.of(), LiveDigest.EMPTY, 0, Floor.NONE);
   }

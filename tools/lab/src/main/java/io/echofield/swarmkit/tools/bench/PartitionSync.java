@@ -149,7 +149,7 @@ final class PartitionSync implements Benchmark {
     TaskLoad.Writers writers = new TaskLoad.Writers(pair.codec(), members);
     pair.startWith(writers.write(load.steps()));
     List<Entry> newEntries = writers.write(load.startSteps(0, changes));
-    pair.cutAndWrite(newEntries, members.get(0));
+    pair.cutAndWrite(newEntries, members.getFirst());
     pair.log.clear();
     pair.completeNode.heal(pair.cell);
     long millis = pair.runUntil(() -> pair.swarm.converged());

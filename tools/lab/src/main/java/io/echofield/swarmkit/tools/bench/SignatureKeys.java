@@ -66,7 +66,7 @@ final class SignatureKeys implements Benchmark {
     List<BenchTarget> targets =
         SIZES.stream()
             .skip(1)
-            .map(keys -> BenchTarget.relative(GOAL_FACTOR, series(keys), series(SIZES.get(0))))
+            .map(keys -> BenchTarget.relative(GOAL_FACTOR, series(keys), series(SIZES.getFirst())))
             .toList();
     return new Plan(0, trials, targets, Map.of());
   }

@@ -97,7 +97,7 @@ final class StateSize implements Benchmark {
         workload,
         Trial.OURS,
         _ -> {
-          byte[] bundle = bundle(entries, signers.get(0));
+          byte[] bundle = bundle(entries, signers.getFirst());
           requireIntact(bundle, entries);
           return List.of(new Measurement(SIZE, bundle.length));
         });

@@ -137,7 +137,7 @@ final class SyncPair {
    */
   void cutAndWrite(List<Entry> newEntries, Signer author) {
     cutAndWrite(newEntries);
-    LogState state = completeNode.core().ledger().log(newEntries.get(0).log());
+    LogState state = completeNode.core().ledger().log(newEntries.getFirst().log());
     SwarmParts parts = swarm.parts();
     Proofs proofs =
         new Proofs(

@@ -182,7 +182,7 @@ final class TrafficChild {
   }
 
   private void addTasks(int count, String target) throws IOException, InterruptedException {
-    addTasks(defaultNodes.get(0), count, target);
+    addTasks(defaultNodes.getFirst(), count, target);
   }
 
   private void addTasks(String author, int count, String target)
@@ -252,7 +252,7 @@ final class TrafficChild {
     ToDoubleFunction<String> single =
         measureSingleTasks(Math.min(count, SINGLE_TASKS), TASK_GAP_SECONDS_MAX);
     reportAll(TASK_BYTES, single);
-    report(NODE + AUTHOR_BYTES, single.applyAsDouble(defaultNodes.get(0)));
+    report(NODE + AUTHOR_BYTES, single.applyAsDouble(defaultNodes.getFirst()));
     reportAll(LONE_TASK_BYTES, measureSingleTasks(LONE_TASKS, DOCUMENTS_SECONDS_MAX));
     if (metered) {
       report(METERED + ARRIVAL_SECONDS, measureArrival());

@@ -85,7 +85,7 @@ final class VanStop implements Benchmark {
     if (!Rsync.isInstalled()) {
       return new Plan(0, trials, List.of(), Map.of(), Rsync.MISSING, List.of());
     }
-    String first = chosen.get(0).name();
+    String first = chosen.getFirst().name();
     trials.add(
         new Trial(first, Rsync.PROGRAM, home -> stopWithRsync(home, files, megabits, seconds)));
     Series rsync = new Series(first, Rsync.PROGRAM, TAKEN);

@@ -57,7 +57,7 @@ public final class FieldMachine implements AutoCloseable {
   }
 
   private long pid() {
-    return processes.get(0).pid();
+    return processes.getFirst().pid();
   }
 
   /** Starts a program, which runs until this machine is closed. */

@@ -106,7 +106,7 @@ public final class FieldSwarm {
         newSwarm.install(swarm.keys(name));
       }
       if (withAuthority) {
-        newSwarm.saveAuthorityKey(swarm.keys(names.get(0)));
+        newSwarm.saveAuthorityKey(swarm.keys(names.getFirst()));
       }
       return swarm;
     } catch (KeyException e) {

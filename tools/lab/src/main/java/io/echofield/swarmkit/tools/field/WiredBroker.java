@@ -89,7 +89,7 @@ public final class WiredBroker {
     for (String name : names) {
       broker.connect(name, broker.lines.size());
     }
-    ClientLine first = broker.line(names.get(0));
+    ClientLine first = broker.line(names.getFirst());
     Wait.until("the broker listens", LISTEN_MILLIS_MAX, () -> broker.isListening(first));
     return broker;
   }
@@ -111,7 +111,7 @@ public final class WiredBroker {
       char[] password = certificate.password().toCharArray();
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(new ByteArrayInputStream(Files.readAllBytes(certificate.keyStore())), password);
-      String alias = Collections.list(store.aliases()).get(0);
+      String alias = Collections.list(store.aliases()).getFirst();
       Certificate own = store.getCertificate(alias);
       Files.writeString(chain, pem("CERTIFICATE", own.getEncoded()) + certificate.authorityPem());
       Files.writeString(key, pem("PRIVATE KEY", store.getKey(alias, password).getEncoded()));

@@ -52,8 +52,8 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
 
   private String baselineText() {
     List<String> names = baselines.stream().map(Series::side).toList();
-    String text = names.size() == 1 ? names.get(0) : "the best of " + String.join(", ", names);
-    String workload = baselines.get(0).workload();
+    String text = names.size() == 1 ? names.getFirst() : "the best of " + String.join(", ", names);
+    String workload = baselines.getFirst().workload();
     return workload.equals(ours.workload()) ? text : text + " (" + workload + ")";
   }
 

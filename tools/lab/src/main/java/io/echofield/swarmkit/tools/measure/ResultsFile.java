@@ -66,9 +66,9 @@ public final class ResultsFile {
   }
 
   private static void addSection(SortedMap<String, String> sections, List<String> lines) {
-    if (!lines.isEmpty() && lines.get(0).startsWith(SECTION)) {
+    if (!lines.isEmpty() && lines.getFirst().startsWith(SECTION)) {
       String section = String.join("\n", lines).strip() + "\n";
-      sections.put(lines.get(0).substring(SECTION.length()).strip(), section);
+      sections.put(lines.getFirst().substring(SECTION.length()).strip(), section);
     }
   }
 

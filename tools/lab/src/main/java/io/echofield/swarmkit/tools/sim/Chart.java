@@ -41,7 +41,7 @@ record Chart(String name, List<Point> points, String colour) {
     String label =
         Texts.format(
             "%s: %,d at first, %,d at most, %,d in the end",
-            name, points.get(0).number(), maximum, last().number());
+            name, points.getFirst().number(), maximum, last().number());
     StringBuilder svg = new StringBuilder();
     svg.append(
         Texts.format(

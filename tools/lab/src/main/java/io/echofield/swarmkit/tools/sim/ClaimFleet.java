@@ -132,7 +132,7 @@ final class ClaimFleet {
   /** Puts some nodes behind slow lines, also gateways and metered ones. */
   private void addSlowLines() {
     for (VirtualNode node : swarm.nodes()) {
-      VirtualCell cell = node.cells().get(0);
+      VirtualCell cell = node.cells().getFirst();
       boolean broker = cell.limits().medium() == LinkLimits.Medium.LAN;
       if (broker && random.nextInt(swarm.nodes().size()) < 2) {
         int bits = 1_200 << random.nextInt(4);

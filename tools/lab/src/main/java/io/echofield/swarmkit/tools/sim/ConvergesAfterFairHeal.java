@@ -40,7 +40,7 @@ final class ConvergesAfterFairHeal extends Checker {
   private String differences() {
     List<VirtualNode> running = simulation().running();
     for (VirtualNode node : running) {
-      VirtualNode first = running.get(0);
+      VirtualNode first = running.getFirst();
       if (!LedgerComparison.equal(node, first)) {
         return difference(first, node);
       }

@@ -214,7 +214,7 @@ final class DisturbedRepairs {
   }
 
   private Episode episode() {
-    return repairingNode.core().healer().episodes().get(0);
+    return repairingNode.core().healer().episodes().getFirst();
   }
 
   private void require(boolean condition, String message) {

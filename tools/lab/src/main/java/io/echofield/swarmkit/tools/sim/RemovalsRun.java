@@ -99,7 +99,7 @@ public final class RemovalsRun {
     converged &= running.stream().allMatch(node -> node.core().roster().members().size() == left);
     return new Result(
         lateMember.core().roster().itemCount(),
-        costs.get(0),
+        costs.getFirst(),
         costs.getLast(),
         restart,
         caughtUp,

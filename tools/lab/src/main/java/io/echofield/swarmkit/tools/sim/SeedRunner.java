@@ -62,7 +62,7 @@ public final class SeedRunner {
 
     /** Returns the seed to look at: the first that failed, or the last one if none did. */
     public long seedToReport(long last) {
-      return failures.isEmpty() ? last : failures.get(0).seed();
+      return failures.isEmpty() ? last : failures.getFirst().seed();
     }
 
     /** Describes which seed {@link #seedToReport} returns. */
@@ -129,7 +129,7 @@ public final class SeedRunner {
     listener.onSeedFinished(seed, result.passed());
     Optional<Scenario> shortest = Optional.empty();
     if (!result.passed()) {
-      String invariant = result.violations().get(0).invariant();
+      String invariant = result.violations().getFirst().invariant();
       // Do not shrink a failed expect statement, because it depends on every line of its scenario.
       if (!invariant.equals(Expectations.EXPECTED) && shrinkCount.getAndIncrement() < shrunkMax) {
         shortest = Optional.of(new Shrinker(runner, SHRINK_RUNS_MAX).shrink(scenario, invariant));

@@ -64,7 +64,7 @@ public final class SimReport {
       List<Sampler.Sample> samples,
       ToLongFunction<Sampler.Sample> value,
       String colour) {
-    long begin = samples.get(0).atMillis();
+    long begin = samples.getFirst().atMillis();
     List<Chart.Point> points =
         samples.stream()
             .map(one -> new Chart.Point(one.atMillis() - begin, value.applyAsLong(one)))

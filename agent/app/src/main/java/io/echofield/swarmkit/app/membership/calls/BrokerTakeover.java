@@ -58,7 +58,8 @@ final class BrokerTakeover {
   static void inheritKeys(Path keys, TakeoverText file, List<StoredLink> links)
       throws KeyException {
     for (String key : file.brokerKeys()) {
-      List<String> addresses = key.equals(file.brokerKeys().get(0)) ? file.addresses() : List.of();
+      List<String> addresses =
+          key.equals(file.brokerKeys().getFirst()) ? file.addresses() : List.of();
       BrokerCertificate.loadOrCreate(keys)
           .inherit(
               key, pin -> Stream.concat(addresses.stream(), hostsWithPin(links, pin)).toList());

@@ -278,7 +278,7 @@ final class JoinRoutes {
     if (pin.isEmpty() || !(link instanceof MqttLinkSetting mqtt) || mqtt.userName().isPresent()) {
       return Optional.empty();
     }
-    HostPort address = mqtt.brokers().get(0);
+    HostPort address = mqtt.brokers().getFirst();
     boolean possible =
         (hasInvitersKey(link) || mqtt.security().equals(new Security.Trusted(Optional.empty())))
             && link.address().equals("mqtts://" + address.text());

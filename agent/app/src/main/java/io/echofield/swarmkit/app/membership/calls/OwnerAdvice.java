@@ -40,7 +40,7 @@ public final class OwnerAdvice {
       suggestions.add(
           new Suggestion(
               "this node rejects "
-                  + rejected.get(0)
+                  + rejected.getFirst()
                   + more
                   + "; only if you invited that machine after the backup, admit all machines for an hour, in which a stranger could read health",
               "echofield swarm recover FILE"));

@@ -280,7 +280,7 @@ public final class SwarmMembership {
       throw new IllegalArgumentException(
           "there is no member \"%s\"; %s".formatted(nameOrKey, known));
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   private static boolean matchesKeyPrefix(Author author, String nameOrKey) {

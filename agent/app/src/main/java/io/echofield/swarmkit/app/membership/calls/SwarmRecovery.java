@@ -244,7 +244,7 @@ public final class SwarmRecovery {
           newSettings.write(newFolders);
           TakeoverWindow.begin(newFolders.keys(), List.of());
           if (!file.brokerKeys().isEmpty()) {
-            BrokerCertificate.install(newFolders.keys(), file.brokerKeys().get(0));
+            BrokerCertificate.install(newFolders.keys(), file.brokerKeys().getFirst());
           }
         });
   }
@@ -317,7 +317,8 @@ public final class SwarmRecovery {
             if (lacksKeys) {
               node.stopBroker();
               if (!BrokerTakeover.hasServer(node)) {
-                BrokerCertificate.install(folders.keys(), file.orElseThrow().brokerKeys().get(0));
+                BrokerCertificate.install(
+                    folders.keys(), file.orElseThrow().brokerKeys().getFirst());
               }
               BrokerTakeover.inheritKeys(folders.keys(), file.orElseThrow(), known);
             }

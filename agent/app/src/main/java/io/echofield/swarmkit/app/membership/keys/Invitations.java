@@ -191,7 +191,7 @@ public final class Invitations {
     }
     List<String> lines =
         new String(content.get().toArray(), StandardCharsets.UTF_8).lines().toList();
-    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
+    if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
       throw damagedFileError(file, 1, null);
     }
     List<Invitation> invitations = new ArrayList<>();

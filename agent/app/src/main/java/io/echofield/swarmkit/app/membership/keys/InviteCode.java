@@ -162,8 +162,8 @@ public record InviteCode(
       String rest = new String(readBytes(in, in.remaining()).toArray(), StandardCharsets.UTF_8);
       List<String> otherLinks = rest.isEmpty() ? List.of() : List.of(rest.split(" ", -1));
       String topics = DEFAULT_TOPICS;
-      if (!otherLinks.isEmpty() && TOPICS.matcher(otherLinks.get(0)).matches()) {
-        topics = otherLinks.get(0);
+      if (!otherLinks.isEmpty() && TOPICS.matcher(otherLinks.getFirst()).matches()) {
+        topics = otherLinks.getFirst();
         otherLinks = otherLinks.subList(1, otherLinks.size());
       }
       String prefix = plain.substring(0, dash).toLowerCase(Locale.ROOT);

@@ -61,7 +61,7 @@ public record TakeoverText(
                 KeyText.line(LINKS, String.join(" ", links)),
                 KeyText.line(ADDRESSES, String.join(" ", addresses)),
                 KeyText.line(BROKER_PORT, Integer.toString(brokerPort)),
-                KeyText.line(BROKER_KEY, brokerKeys.isEmpty() ? "" : brokerKeys.get(0)),
+                KeyText.line(BROKER_KEY, brokerKeys.isEmpty() ? "" : brokerKeys.getFirst()),
                 KeyText.line(ROSTER, RosterFile.text(roster)))
             .replaceAll("(?m)^(?=.)", LINE_PREFIX)
         + brokerKeys.stream()

@@ -159,7 +159,7 @@ final class AlertPreflight {
   private static void checkProgram(Destination destination, List<String> warnings) {
     String program =
         CommandLine.parse(destination.address())
-            .fold(line -> line.words().get(0), reason -> destination.address());
+            .fold(line -> line.words().getFirst(), reason -> destination.address());
     ProgramPreflight.checkExecutable(program)
         .ifPresent(
             why -> warnings.add("cannot send alerts to the " + destination.name() + ": " + why));

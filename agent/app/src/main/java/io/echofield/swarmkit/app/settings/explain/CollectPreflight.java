@@ -29,7 +29,7 @@ public final class CollectPreflight {
     Path swarmKey = new NodeFolders(settings.dataDir()).keys().resolve(SwarmKeyFile.NAME);
     if (!sources.isEmpty() && Files.notExists(swarmKey)) {
       warn.accept(
-          CollectModule.SOURCES.key(sources.get(0)),
+          CollectModule.SOURCES.key(sources.getFirst()),
           "collect sends nothing in an open swarm; join a closed one, or type: echofield swarm create TITLE");
     }
     for (SourceSetting source : sources) {

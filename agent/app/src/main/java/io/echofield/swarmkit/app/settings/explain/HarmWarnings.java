@@ -49,7 +49,7 @@ final class HarmWarnings {
    * Maximum reboots a day, as allowed by the shortest default interval between reboots. More are
    * treated as a reboot loop.
    */
-  private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART_LIMITS.get(0));
+  private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART_LIMITS.getFirst());
 
   private final Settings settings;
   private final HealthyReadings healthyReadings;

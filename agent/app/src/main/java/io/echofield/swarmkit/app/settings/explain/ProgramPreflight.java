@@ -56,7 +56,7 @@ final class ProgramPreflight {
                 + written.file());
       }
       if (check.subject() instanceof Plugin plugin) {
-        checkExecutable(plugin.command().get(0))
+        checkExecutable(plugin.command().getFirst())
             .ifPresent(why ->
                 lines.put(
                     "health.checks.plugin." + check.name(),
@@ -83,7 +83,9 @@ final class ProgramPreflight {
         .flatMap(
             text -> CommandLine.parse(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
         .flatMap(line ->
-            checkExecutable(line.words().get(0)).or(() -> checkPrivileges(action, line)).stream())
+            checkExecutable(line.words().getFirst())
+                .or(() -> checkPrivileges(action, line))
+                .stream())
         .findFirst();
   }
 
@@ -109,7 +111,7 @@ final class ProgramPreflight {
 
   /** Returns a warning if an action's command needs privileges that this process lacks. */
   private static Optional<String> checkPrivileges(Action action, CommandLine line) {
-    Path program = Path.of(line.words().get(0));
+    Path program = Path.of(line.words().getFirst());
     boolean isMail = action.fixed().containsKey("mail");
     if (hasNoNewPrivs() && (isSetuidOrSetgid(program) || (isMail && isSetuidOrSetgid(POSTDROP)))) {
       return Optional.of(

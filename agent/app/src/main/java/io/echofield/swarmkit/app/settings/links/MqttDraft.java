@@ -42,7 +42,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
   }
 
   private Decoded<LinkDraft> draft(Origin origin, String errorPrefix) {
-    String proposal = LinkDraft.proposal(uri.brokers().get(0).host());
+    String proposal = LinkDraft.proposal(uri.brokers().getFirst().host());
     return Decoding.acceptUnless(
         contradiction(),
         new LinkDraft(origin, errorPrefix, options.get(NAME), proposal, this::make));

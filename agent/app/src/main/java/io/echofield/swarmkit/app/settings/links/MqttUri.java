@@ -99,7 +99,7 @@ record MqttUri(
 
   /** Merges several URIs into one link. They may differ only in host and port. */
   static Decoded<MqttUri> merge(List<MqttUri> uris) {
-    MqttUri first = uris.get(0);
+    MqttUri first = uris.getFirst();
     List<HostPort> brokers = new ArrayList<>();
     for (MqttUri uri : uris) {
       MqttUri moved = new MqttUri(uri.tls, first.brokers, uri.webSocketPath, uri.options);

@@ -70,7 +70,7 @@ final class InlineAction {
                   : ": names several handlers; write a list, [{restart: web}, reboot]"));
       return Optional.empty();
     }
-    String handler = handlers.get(0).key();
+    String handler = handlers.getFirst().key();
     section.entry(handler);
     return ActionReader.read(new ActionName(handler), handler, section)
         .filter(action -> isComplete(action, section))

@@ -108,7 +108,7 @@ final class RuleReader {
     if (terms.isEmpty() || steps.isEmpty()) {
       return Optional.empty();
     }
-    String name = uniqueRuleName(steps.get().get(0).text());
+    String name = uniqueRuleName(steps.get().getFirst().text());
     mode.ifPresent(own -> modeByRule.put(name, own.value()));
     return Optional.of(
         new SourcedValue<>(new Rule(name, terms.get().value(), steps.get()), terms.get().origin()));

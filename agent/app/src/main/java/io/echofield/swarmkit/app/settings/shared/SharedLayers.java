@@ -245,7 +245,8 @@ public final class SharedLayers {
         SharedReader.read(
             text.source(), text.yaml(), actionByName.values(), ActionName::isLegal, faults);
     if (!faults.isEmpty()) {
-      currentRemarks.add("the whole configuration is ignored: " + faults.inOrder().get(0).line());
+      currentRemarks.add(
+          "the whole configuration is ignored: " + faults.inOrder().getFirst().line());
       return;
     }
     layer = read.layer();
@@ -546,7 +547,7 @@ public final class SharedLayers {
     List<String> names = rules.stream().map(Rule::name).toList();
     String name = written.name();
     for (int number = 2; names.contains(name); number++) {
-      name = written.steps().get(0) + "-" + number;
+      name = written.steps().getFirst() + "-" + number;
     }
     Rule rule = new Rule(name, written.terms(), written.steps());
     rules.add(rule);
@@ -620,7 +621,7 @@ public final class SharedLayers {
         .forEach((name, limit) -> {
           if (!isKept(key + "." + name)) {
             limits.put(name, limit);
-            recordValue(key + "." + name, limit.get(0).text(), given.origin());
+            recordValue(key + "." + name, limit.getFirst().text(), given.origin());
           }
         });
     if (!cappedLimits().equals(limits)) {

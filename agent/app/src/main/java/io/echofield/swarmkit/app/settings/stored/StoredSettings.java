@@ -123,7 +123,7 @@ public record StoredSettings(
     StoredSettings stored = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
     if (!faults.isEmpty()) {
       throw new AgentException(
-          Exit.CONFIG, faults.inOrder().get(0).line(), "correct the file, or delete it");
+          Exit.CONFIG, faults.inOrder().getFirst().line(), "correct the file, or delete it");
     }
     return stored;
   }
@@ -463,7 +463,7 @@ public record StoredSettings(
     List<LinkSetting> all =
         LinkDraft.assignNames(drafts, faults).stream().map(SourcedValue::value).toList();
     if (!faults.isEmpty()) {
-      throw new AgentException(Exit.CONFIG, faults.inOrder().get(0).line(), "delete the line");
+      throw new AgentException(Exit.CONFIG, faults.inOrder().getFirst().line(), "delete the line");
     }
     return all;
   }

@@ -130,7 +130,8 @@ public final class OutcomeBuilder {
         routineWriteByKey.clear();
       }
     } else if (!writes.isEmpty()) {
-      throw new IllegalStateException("the ledger changed in a read-only store: " + writes.get(0));
+      throw new IllegalStateException(
+          "the ledger changed in a read-only store: " + writes.getFirst());
     }
     Outcome outcome = new Outcome(writes, continuity, sends, replies, jobs, wakeAtMonoMillis);
     appends.clear();

@@ -185,7 +185,7 @@ final class AnswerPlan implements MessageSender {
     List<Packer.Unit> units = link.packer.pack(entries);
     if (radio && !units.isEmpty()) {
       units = units.subList(0, 1);
-      remainingBytes -= (long) units.get(0).frames().size() * link.limits.frameBytesMax();
+      remainingBytes -= (long) units.getFirst().frames().size() * link.limits.frameBytesMax();
     }
     for (Packer.Unit unit : units) {
       unit.frames().forEach(frame -> link.send(Channel.DELTA, 0, frame, nowMono));

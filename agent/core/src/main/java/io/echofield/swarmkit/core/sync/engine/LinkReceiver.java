@@ -263,7 +263,7 @@ public final class LinkReceiver {
     if (held.isEmpty()) {
       return link.fragments.add(fragment, nowMono);
     }
-    link.answers.onOverheard(held.get(0).entry(), fragment, nowMono);
+    link.answers.onOverheard(held.getFirst().entry(), fragment, nowMono);
     return Optional.empty();
   }
 

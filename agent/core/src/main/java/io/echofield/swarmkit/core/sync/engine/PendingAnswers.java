@@ -149,7 +149,7 @@ public final class PendingAnswers {
    */
   public boolean removeSent(List<Entry> entries) {
     int before = ranges.size() + offsetById.size();
-    boolean inRange = ranges.stream().anyMatch(range -> isInRange(entries.get(0), range));
+    boolean inRange = ranges.stream().anyMatch(range -> isInRange(entries.getFirst(), range));
     int from = 0;
     for (int i = 1; i <= entries.size(); i++) {
       boolean continues = i < entries.size() && entries.get(i).follows(entries.get(i - 1));
@@ -180,8 +180,8 @@ public final class PendingAnswers {
 
   /** Removes a run: entries of one log with consecutive numbers. */
   private void removeRun(List<Entry> run) {
-    LogId log = run.get(0).log();
-    long from = run.get(0).seq();
+    LogId log = run.getFirst().log();
+    long from = run.getFirst().seq();
     long to = run.getLast().seq();
     boolean wanted = ranges.stream().anyMatch(range -> overlaps(range, log, from, to));
     if (wanted) {
@@ -197,7 +197,7 @@ public final class PendingAnswers {
    * not part of it.
    */
   private void queueForks(List<Entry> sent, long from, long to) {
-    LogId log = sent.get(0).log();
+    LogId log = sent.getFirst().log();
     SortedSet<EntryId> ids = new TreeSet<>();
     sent.forEach(entry -> ids.add(entry.id()));
     int limit = sent.size() + BRANCHES_MAX;

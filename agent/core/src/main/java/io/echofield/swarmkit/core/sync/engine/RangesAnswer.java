@@ -232,7 +232,7 @@ public final class RangesAnswer {
       return;
     }
     SortedSet<Bytes> listed = new TreeSet<>(theirs);
-    int idBytes = theirs.isEmpty() ? EntryId.PREFIX_BYTES : theirs.get(0).size();
+    int idBytes = theirs.isEmpty() ? EntryId.PREFIX_BYTES : theirs.getFirst().size();
     boolean same = true;
     for (Bytes record : tree.records(lower, upper, PUSHES_MAX)) {
       EntryId id = LiveIndex.id(record);

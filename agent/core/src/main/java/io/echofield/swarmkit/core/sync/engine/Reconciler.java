@@ -405,7 +405,7 @@ final class Reconciler implements MessageSender {
             range.content() instanceof Message.Ranges.Content.Items before
                 && content instanceof Message.Ranges.Content.Items after
                 && !before.ids().isEmpty()
-                && !after.hasIdLength(before.ids().get(0).size()));
+                && !after.hasIdLength(before.ids().getFirst().size()));
   }
 
   private static boolean hasContent(List<Range> frame) {

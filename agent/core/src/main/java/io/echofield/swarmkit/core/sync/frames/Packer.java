@@ -55,7 +55,7 @@ public final class Packer {
   }
 
   private Unit unit(List<Entry> part, Message message) {
-    Entry first = part.get(0);
+    Entry first = part.getFirst();
     boolean fits =
         part.size() > 1
             || codec.overheadBytes() + codec.entryBytes(first.canonical().size()) <= frameBytesMax;

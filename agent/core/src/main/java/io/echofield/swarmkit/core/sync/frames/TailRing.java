@@ -332,7 +332,7 @@ public final class TailRing {
           segment.add(entry);
         }
         last = entry.arrival();
-        if (!segment.isEmpty() && last - segment.get(0).arrival() >= SPAN_MAX) {
+        if (!segment.isEmpty() && last - segment.getFirst().arrival() >= SPAN_MAX) {
           return new SegmentContent(segment, last, true);
         }
       }

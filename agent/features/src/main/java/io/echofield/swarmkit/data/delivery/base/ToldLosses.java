@@ -100,7 +100,7 @@ public final class ToldLosses {
       CountedLoss rest = withFiles(unreturned, unreturned.getFiles() - counted.getFiles());
       losses.add(counted.getFiles() > 0 ? asEstimate(rest) : rest);
     } else if (unreturned.getFiles() > 0 && !FileLosses.coversPeriod(counted, unreturned)) {
-      CountedLoss told = ofPeriod.get(0);
+      CountedLoss told = ofPeriod.getFirst();
       FileLoss both = FileLosses.sum(unreturned, told.getLoss());
       losses.set(losses.indexOf(told), asEstimate(withFiles(both, told.getLoss().getFiles())));
     }

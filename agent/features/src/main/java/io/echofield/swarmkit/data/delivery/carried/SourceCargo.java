@@ -70,7 +70,7 @@ public final class SourceCargo implements Cargo {
 
   @Override
   public List<Parcel> obsolete(List<Parcel> parcels) throws IOException {
-    Parcel first = parcels.get(0);
+    Parcel first = parcels.getFirst();
     if (isForFormerBase(first)) {
       return parcels.stream().filter(Parcel::isStatus).toList();
     } else if (!host.isBase(first.destination())) {
@@ -81,7 +81,7 @@ public final class SourceCargo implements Cargo {
 
   @Override
   public List<Parcel> superseded(List<Parcel> parcels) throws IOException {
-    return isForFormerBase(parcels.get(0)) ? parcels : select(parcels, Source::isSuperseded);
+    return isForFormerBase(parcels.getFirst()) ? parcels : select(parcels, Source::isSuperseded);
   }
 
   /** Whether the present base inherits one of this station's parcels. */
@@ -100,7 +100,7 @@ public final class SourceCargo implements Cargo {
    * Returns the parcels with data for which a condition holds; none if their source is not running.
    */
   private List<Parcel> select(List<Parcel> parcels, ParcelCondition condition) throws IOException {
-    Optional<RunningSource> running = source(parcels.get(0).name());
+    Optional<RunningSource> running = source(parcels.getFirst().name());
     if (running.isEmpty()) {
       return List.of();
     }

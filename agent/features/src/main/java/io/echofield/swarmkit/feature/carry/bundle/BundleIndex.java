@@ -132,7 +132,7 @@ public final class BundleIndex {
     }
     List<FileError> faults = errors();
     if (refusals.shouldLog(faults.size()) && !faults.isEmpty()) {
-      FileError first = faults.get(0);
+      FileError first = faults.getFirst();
       LOG.warn(
           "folder={} refused_files={} first={} reason=\"{}\"",
           folder,

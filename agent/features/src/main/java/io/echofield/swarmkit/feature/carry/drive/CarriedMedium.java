@@ -216,7 +216,7 @@ public final class CarriedMedium {
     if (faults.isEmpty()) {
       return new Status(State.UP, "", "");
     }
-    BundleIndex.FileError first = faults.get(0);
+    BundleIndex.FileError first = faults.getFirst();
     String others =
         faults.size() == 1 ? "" : Texts.format("; the same applies to %d more", faults.size() - 1);
     return first.quality() == BundleCache.Quality.REFUSED

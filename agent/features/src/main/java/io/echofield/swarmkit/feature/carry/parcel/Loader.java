@@ -149,7 +149,7 @@ final class Loader {
   private void removeObsolete() throws IOException {
     for (ShipmentKey key : contents.shipments()) {
       List<SignedParcel> parcels = contents.of(key);
-      Optional<Cargo> cargo = depot.cargoOf(parcels.get(0));
+      Optional<Cargo> cargo = depot.cargoOf(parcels.getFirst());
       if (key.origin().equals(depot.self()) && cargo.isPresent()) {
         List<Parcel> own = parcels.stream().map(SignedParcel::parcel).toList();
         Set<Parcel> obsolete =

@@ -57,7 +57,7 @@ final class Unloader {
     for (List<SignedParcel> parcels : inherited()) {
       // Inherited messages are the older ones, and subscribers expect them in order.
       boolean isFirst =
-          !parcels.isEmpty() && parcels.get(0).parcel().kind().equals(Parcel.MESSAGES);
+          !parcels.isEmpty() && parcels.getFirst().parcel().kind().equals(Parcel.MESSAGES);
       all.add(isFirst ? 0 : all.size(), parcels);
     }
     for (List<SignedParcel> parcels : all) {
@@ -96,7 +96,7 @@ final class Unloader {
   }
 
   private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
-    ShipmentKey key = parcels.get(0).shipment().withDestination(depot.self());
+    ShipmentKey key = parcels.getFirst().shipment().withDestination(depot.self());
     int done = 0;
     for (int i = 0; i < parcels.size(); i++) {
       SignedParcel parcel = parcels.get(i);
@@ -119,7 +119,7 @@ final class Unloader {
         receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
       }
     }
-    contents.of(parcels.get(0).shipment()).forEach(result::addKept);
+    contents.of(parcels.getFirst().shipment()).forEach(result::addKept);
     if (done == parcels.size()) {
       try {
         cargo.onUnloadedAll(addressed(parcels.get(done - 1)));

@@ -47,7 +47,7 @@ public final class LossAlerts {
     if (!due.isEmpty()) {
       String others =
           due.size() == 1 ? "" : " For " + (due.size() - 1) + " more, see echofield status.";
-      alert.accept(MessageCatalog.of(due.get(0).problem()) + others);
+      alert.accept(MessageCatalog.of(due.getFirst().problem()) + others);
       due.forEach(
           loss -> raisedByName.put(name(loss), new Raised(loss.extent(), status.nowMillis())));
     }

@@ -101,7 +101,7 @@ record CarryAdvice(String machine, String via, List<String> vans, List<String> l
     if (isPut && via.isEmpty()) {
       steps.add(
           "repeat the command with --via "
-              + (vans.size() == 1 ? vans.get(0) : "VAN")
+              + (vans.size() == 1 ? vans.getFirst() : "VAN")
               + ", if that van has never met "
               + machine);
     }

@@ -50,7 +50,7 @@ public record VanLoad(
   }
 
   private static Item item(List<Parcel> parcels, SwarmNode core) {
-    Parcel first = parcels.get(0);
+    Parcel first = parcels.getFirst();
     return new Item(
         TransferCargo.transferOf(first, core).map(Transfer::subject).orElse(first.name()),
         core.nameOf(first.origin()),

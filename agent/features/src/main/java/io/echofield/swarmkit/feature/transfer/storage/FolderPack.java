@@ -52,9 +52,9 @@ public record FolderPack(
   public static boolean selects(List<String> patterns, String name) {
     try {
       return patterns.isEmpty()
-          || name.equals(patterns.get(0))
+          || name.equals(patterns.getFirst())
           || FileSystems.getDefault()
-              .getPathMatcher("glob:" + patterns.get(0))
+              .getPathMatcher("glob:" + patterns.getFirst())
               .matches(Path.of(name));
     } catch (PatternSyntaxException e) {
       return false; // As in a shell, an invalid pattern matches only itself.

@@ -168,8 +168,8 @@ public final class TransferCargo implements Cargo {
   @Override
   public List<Parcel> obsolete(List<Parcel> parcels) {
     Optional<Transfer> transfer =
-        transferOf(parcels.get(0))
-            .filter(one -> nameOf(one).equals(parcels.get(0).shipment()) && !isOver(one));
+        transferOf(parcels.getFirst())
+            .filter(one -> nameOf(one).equals(parcels.getFirst().shipment()) && !isOver(one));
     if (transfer.isEmpty() || replacedPuts().contains(transfer.get().key())) {
       return parcels;
     }

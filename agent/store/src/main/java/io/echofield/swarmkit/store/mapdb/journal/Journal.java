@@ -89,7 +89,7 @@ public final class Journal implements AutoCloseable {
   /** Returns the first batch that the journal still has, or 0 if it is empty. */
   public static long firstBatch(StoreFolder folder) throws IOException {
     List<Path> segments = segments(folder);
-    return segments.isEmpty() ? 0 : firstBatchOf(segments.get(0));
+    return segments.isEmpty() ? 0 : firstBatchOf(segments.getFirst());
   }
 
   /**

@@ -179,7 +179,8 @@ public final class Compactor {
       BooleanSupplier cancelled,
       Progress progress)
       throws IOException {
-    BatchRange mergedRange = new BatchRange(neighbours.get(0).first(), neighbours.getLast().last());
+    BatchRange mergedRange =
+        new BatchRange(neighbours.getFirst().first(), neighbours.getLast().last());
     List<Run> runs = new ArrayList<>();
     try {
       long count = 0;

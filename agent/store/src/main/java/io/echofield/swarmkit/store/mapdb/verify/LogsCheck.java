@@ -124,7 +124,7 @@ final class LogsCheck {
   private List<StoredEntry> page(LogId log, long from) {
     return view.read(tables -> {
       List<StoredEntry> first = tables.log(log, from, Entry.SEQ_MAX, 1);
-      long start = first.isEmpty() ? from : first.get(0).entry().seq();
+      long start = first.isEmpty() ? from : first.getFirst().entry().seq();
       return tables.log(log, start, start + PAGE_ENTRIES - 1, Integer.MAX_VALUE);
     });
   }

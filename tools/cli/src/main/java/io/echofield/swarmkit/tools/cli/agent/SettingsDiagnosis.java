@@ -36,7 +36,7 @@ final class SettingsDiagnosis {
     if (!faults.isEmpty()) {
       return Diagnosis.fix(
           "settings",
-          faults.get(0).line(),
+          faults.getFirst().line(),
           "correct it before the agent starts again",
           "echofield config check " + ShellWord.of(file));
     }

@@ -211,7 +211,7 @@ public final class ShareCommands {
         throw new Failure(
             Exit.USAGE, count + " shared as " + script, "see all: echofield config shared -o json");
       }
-      return texts.get(0).lines().map(Table::printableOutput).toList();
+      return texts.getFirst().lines().map(Table::printableOutput).toList();
     }
 
     private ApiAnswer withExitCode(ApiAnswer answer) {

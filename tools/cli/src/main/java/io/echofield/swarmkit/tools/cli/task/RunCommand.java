@@ -153,11 +153,11 @@ public final class RunCommand extends AddingCommand {
   }
 
   private String commandLine() {
-    if (commandWords.get(0).matches("(?s)[^/].*\\s.*")) {
+    if (commandWords.getFirst().matches("(?s)[^/].*\\s.*")) {
       throw new Failure(
           Exit.USAGE,
           "the command is not run by a shell",
-          "remove the quotes, or use: -- sh -c " + ShellWord.of(commandWords.get(0)));
+          "remove the quotes, or use: -- sh -c " + ShellWord.of(commandWords.getFirst()));
     }
     String line = commandWords.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     if (line.getBytes(StandardCharsets.UTF_8).length > Body.TEXT_BYTES_MAX

@@ -88,7 +88,7 @@ final class RunOutput {
                     .with(Transfer.TASK, task.id())
                     .withNonEmpty(Transfer.PAID, costAccepted ? "true" : ""));
     FileCheck checked = taskWait.query("file.check", fetch).as(FileCheck.class);
-    FileCheck.Machine machine = checked.machines().get(0);
+    FileCheck.Machine machine = checked.machines().getFirst();
     TransferRoute way = machine.way();
     wasAway = way == TransferRoute.AWAY;
     awaitsCarrier = keepsRequest && (wasAway || way == TransferRoute.NARROW);

@@ -99,7 +99,7 @@ final class Fetch implements AutoCloseable {
           Exit.USAGE, "this command works on one machine at a time", "specify a single name");
     }
     FileCheck checked = check(kind, node, given);
-    FileCheck.Machine machine = checked.machines().get(0);
+    FileCheck.Machine machine = checked.machines().getFirst();
     if (globals.isDryRun()) {
       return DryRun.print(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
     } else if (machine.way() == TransferRoute.METERED && !globals.isYes()) {
@@ -119,7 +119,7 @@ final class Fetch implements AutoCloseable {
     FileCheck plain = check(TransferKind.GET, node, given);
     boolean packs =
         plain.same().isEmpty()
-            && (plain.machines().get(0).needsJourney()
+            && (plain.machines().getFirst().needsJourney()
                 || check(TransferKind.GET, node, packed).same().isPresent());
     return packs ? packed : given;
   }

@@ -141,7 +141,7 @@ public final class FilePutCommand extends Subcommand {
               globals,
               agent,
               machines.addTo(request("file.check")),
-              remotePathOf(files.get(0)),
+              remotePathOf(files.getFirst()),
               via);
       List<String> names = checked.names();
       checked.machines().forEach(this::checkJourney);
@@ -238,13 +238,13 @@ public final class FilePutCommand extends Subcommand {
     return name == null
         && files.size() == 1
         && !folder.matches(".*/\\.?")
-        && !remotePathOf(files.get(0)).equals(Fetch.normalisePath(folder));
+        && !remotePathOf(files.getFirst()).equals(Fetch.normalisePath(folder));
   }
 
   /** Prints how --to will be interpreted, if it looks like a file name. */
   private void explainTarget() {
     String last = AcceptedFolders.nameOf(folder);
-    boolean hasOwnName = last.equals(String.valueOf(files.get(0).getFileName()));
+    boolean hasOwnName = last.equals(String.valueOf(files.getFirst().getFileName()));
     if (mayNameFile() && (hasOwnName || last.contains(".")) && !options.shouldWait()) {
       hint(
           "It is stored as "

@@ -63,7 +63,7 @@ public final class LocalFile {
     String name = String.valueOf(path.getFileName());
     try (Stream<Path> all = Files.list(path.toAbsolutePath().getParent())) {
       List<Path> alike = all.filter(one -> one.getFileName().toString().equals(name)).toList();
-      return alike.size() == 1 ? alike.get(0) : path;
+      return alike.size() == 1 ? alike.getFirst() : path;
     } catch (IOException e) {
       return path; // The caller reports the missing file.
     }

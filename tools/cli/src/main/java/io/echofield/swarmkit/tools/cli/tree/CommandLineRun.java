@@ -155,10 +155,10 @@ public final class CommandLineRun {
    * programs have, into {@code version}.
    */
   private static List<String> replaceAliases(List<String> arguments) {
-    String first = arguments.isEmpty() ? "" : arguments.get(0);
+    String first = arguments.isEmpty() ? "" : arguments.getFirst();
     List<String> words = new ArrayList<>(arguments);
     if (first.equals("help")) {
-      words.remove(0);
+      words.removeFirst();
       words.add("--help");
     } else if (words.contains("--version") && CommandTree.positionalArguments(words).isEmpty()) {
       words.set(words.indexOf("--version"), "version");
@@ -265,14 +265,14 @@ public final class CommandLineRun {
   /** Whether an option of {@code agent run} was typed without that command. */
   private static boolean lacksAgentRun(UnmatchedArgumentException thrown) {
     String command = thrown.getCommandLine().getCommandSpec().qualifiedName();
-    String flag = thrown.getUnmatched().get(0).split("=", 2)[0];
+    String flag = thrown.getUnmatched().getFirst().split("=", 2)[0];
     return List.of("echofield", "echofield agent").contains(command)
         && CommandSpec.forAnnotatedObject(new AgentOptions()).optionsMap().containsKey(flag)
         && !thrown.getCommandLine().getParseResult().hasSubcommand();
   }
 
   private static String unmatchedMessage(CommandSpec spec, UnmatchedArgumentException thrown) {
-    String typed = thrown.getUnmatched().get(0);
+    String typed = thrown.getUnmatched().getFirst();
     if (thrown.isUnknownOption()) {
       String flag = typed.contains("=") ? typed.substring(0, typed.indexOf('=')) : typed;
       return "unknown option \"" + flag + "\"" + suggestion(flag, spec.optionsMap().keySet());

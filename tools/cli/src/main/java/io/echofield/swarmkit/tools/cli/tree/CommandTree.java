@@ -244,7 +244,7 @@ final class CommandTree {
   /** Registers the commands that could match these arguments. */
   static void register(CommandLine root, Globals globals, List<String> arguments) {
     List<String> words = positionalArguments(arguments);
-    boolean own = !words.isEmpty() && isBuiltIn(words.get(0));
+    boolean own = !words.isEmpty() && isBuiltIn(words.getFirst());
     register(root, globals, own ? BUILT_IN : all(), words);
   }
 
@@ -284,7 +284,7 @@ final class CommandTree {
       CommandLine parent, Globals globals, List<CommandEntry> commands, List<String> words) {
     Optional<CommandEntry> chosen =
         commands.stream()
-            .filter(v -> !words.isEmpty() && v.name().equals(words.get(0)))
+            .filter(v -> !words.isEmpty() && v.name().equals(words.getFirst()))
             .findFirst();
     for (CommandEntry command : chosen.map(List::of).orElse(commands)) {
       CommandLine line = new CommandLine(command.command().apply(globals));

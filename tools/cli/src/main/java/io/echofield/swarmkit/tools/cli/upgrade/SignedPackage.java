@@ -38,8 +38,8 @@ record SignedPackage(Path file, long bytes, String name, String version) {
     if (versions.size() > 1) {
       String fault = "these files have different versions: " + MessageCatalog.joinNames(versions);
       throw new Failure(Exit.USAGE, fault, "use the files of one build");
-    } else if (!all.get(0).name().equals(UpgradeOrder.PACKAGE)) {
-      throw all.get(0)
+    } else if (!all.getFirst().name().equals(UpgradeOrder.PACKAGE)) {
+      throw all.getFirst()
           .missingPackageFailure(UpgradeOrder.PACKAGE, "an add-on needs its main package");
     }
     return all;

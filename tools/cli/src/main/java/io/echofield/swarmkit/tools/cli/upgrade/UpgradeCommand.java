@@ -141,7 +141,8 @@ public final class UpgradeCommand extends Subcommand {
       }
       plan(agent, names);
       if (globals.isDryRun()) {
-        String change = "upgrade " + DryRun.formatCount(names) + " to " + packages.get(0).version();
+        String change =
+            "upgrade " + DryRun.formatCount(names) + " to " + packages.getFirst().version();
         return DryRun.print(globals, change, names, new Row().with(TOO_OLD, tooOldRows()));
       }
       String id = startRollout(agent, names);
@@ -164,7 +165,7 @@ public final class UpgradeCommand extends Subcommand {
             globals,
             agent,
             machines.addTo(request("file.check")),
-            packages.get(0).remotePath(),
+            packages.getFirst().remotePath(),
             via);
     found.machines().forEach(one -> routeByNode.put(one.node(), one.way()));
     if (found.leavesOutSelf().isPresent()) {
@@ -179,7 +180,7 @@ public final class UpgradeCommand extends Subcommand {
     versionByNode.putAll(recorded.tooOld());
     tooOldNodes = findTooOld();
     printTooOld();
-    Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
+    Optional<String> build = PackageVersions.programVersion(packages.getFirst().version());
     upToDateNodes =
         nodesMatching(name ->
             !unchecked && build.filter(it -> it.equals(versionByNode.get(name))).isPresent());
@@ -244,7 +245,7 @@ public final class UpgradeCommand extends Subcommand {
     Table table = new Table(globals.errorColours(), "NODE", "RUNS", "GETS");
     for (String name : names) {
       if (!unchecked
-          && PackageVersions.isOlder(packages.get(0).version(), versionByNode.get(name))) {
+          && PackageVersions.isOlder(packages.getFirst().version(), versionByNode.get(name))) {
         String fault =
             name + " runs " + versionByNode.get(name) + ", which is newer than these files";
         throw new Failure(Exit.USAGE, fault, "use newer files, or add --on '!" + name + "'");
@@ -255,7 +256,7 @@ public final class UpgradeCommand extends Subcommand {
               : recorded.packagesOf(name).orElseGet(() -> packagesInHelp(agent, name));
       for (String one : installed) {
         if (!given.contains(one)) {
-          throw packages.get(0).missingPackageFailure(one, name + " has the add-on " + one);
+          throw packages.getFirst().missingPackageFailure(one, name + " has the add-on " + one);
         }
       }
       if (installed.isEmpty() && given.size() > 1) {
@@ -330,7 +331,7 @@ public final class UpgradeCommand extends Subcommand {
     List<String> ids = puts.stream().map(put -> addTask(agent, put)).toList();
     // The leader waits for all transfers. Depend on the main one, so that an older file is not
     // installed if it fails.
-    return addTask(agent, upgradeOrder(names).with("after", ids.get(0)));
+    return addTask(agent, upgradeOrder(names).with("after", ids.getFirst()));
   }
 
   private static String addTask(AgentCalls agent, Row task) {
@@ -393,7 +394,7 @@ public final class UpgradeCommand extends Subcommand {
 
   private Row document() {
     return Documents.of("upgrade")
-        .with("version", packages.get(0).version())
+        .with("version", packages.getFirst().version())
         .with("up_to_date", upToDateNodes)
         .with(TOO_OLD, tooOldRows())
         .with("machines", packagesByNode.keySet().stream().map(this::row).toList());

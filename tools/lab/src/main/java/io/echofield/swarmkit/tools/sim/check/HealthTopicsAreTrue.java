@@ -133,10 +133,13 @@ final class HealthTopicsAreTrue extends Checker {
         Topic topic = new Topic(cell, peer);
         List<String> listed =
             writers.stream().map(node -> listedState(node, peer)).distinct().toList();
-        if (listed.size() == 1 && !listed.contains("") && !agrees(topic, listed.get(0), writers)) {
-          wrong.put(topic, deadlines.getOrDefault(topic, nowMillis + allowedMillis(listed.get(0))));
+        if (listed.size() == 1
+            && !listed.contains("")
+            && !agrees(topic, listed.getFirst(), writers)) {
+          wrong.put(
+              topic, deadlines.getOrDefault(topic, nowMillis + allowedMillis(listed.getFirst())));
           if (nowMillis > wrong.get(topic)) {
-            report(topic, listed.get(0));
+            report(topic, listed.getFirst());
           }
         }
       }

@@ -192,8 +192,8 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       swarm.run(5_000);
     }
     // This removed node does not know of its removal, and announces its hub among the vans.
-    site.move(removedNodes.get(0), DEPOT);
-    site.start(removedNodes.get(0));
+    site.move(removedNodes.getFirst(), DEPOT);
+    site.start(removedNodes.getFirst());
     VirtualNode van = addMachine("new-van", DEPOT, broker);
     van.metered = random.nextBoolean();
     site.start(van);
@@ -220,7 +220,8 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
         });
     // Only a van that has missed the removal may connect to the removed node; the site checks that.
     expect(
-        site.wasCalled(removedNodes.get(0)) || removedNodes.get(0).core().roster().version() == 1,
+        site.wasCalled(removedNodes.getFirst())
+            || removedNodes.getFirst().core().roster().version() == 1,
         "a removed machine received a newer roster");
   }
 

@@ -131,7 +131,7 @@ public final class RetentionSchedule {
       }
       swarm.run(random.nextLong(SECOND, 4 * SECOND));
       answerPolls();
-      writeFloorIfDue(bases.get(0));
+      writeFloorIfDue(bases.getFirst());
     }
   }
 

@@ -76,7 +76,7 @@ final class FailureMarkers {
     if (seen.size() > 1) {
       PieceFailure joined =
           PieceFailure.newBuilder()
-              .setFirst(seen.get(0).getFirst())
+              .setFirst(seen.getFirst().getFirst())
               .setLast(seen.stream().mapToLong(PieceFailure::getLast).max().orElseThrow())
               .build();
       add(joined);

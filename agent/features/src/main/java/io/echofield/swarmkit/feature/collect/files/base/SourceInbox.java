@@ -110,7 +110,7 @@ public final class SourceInbox {
       tree.createFolders(folder);
       tree.createFolder(markerPath(next));
     } else {
-      tree.rename(markerPath(old.get(0)), markerPath(next));
+      tree.rename(markerPath(old.getFirst()), markerPath(next));
     }
     tree.syncFolder(folder);
   }
