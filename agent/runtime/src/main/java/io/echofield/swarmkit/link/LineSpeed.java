@@ -116,9 +116,8 @@ public final class LineSpeed {
 
   /** Returns the response timeout for a slow connection with the given round-trip time. */
   public static long slowTimeoutMillis(long roundTripMillis) {
-    return Math.max(
-        SLOW_TIMEOUT_MILLIS_MIN,
-        Math.min(SLOW_TIMEOUT_MILLIS_MAX, TIMEOUT_ROUND_TRIPS * roundTripMillis));
+    return Math.clamp(
+        TIMEOUT_ROUND_TRIPS * roundTripMillis, SLOW_TIMEOUT_MILLIS_MIN, SLOW_TIMEOUT_MILLIS_MAX);
   }
 
   /**

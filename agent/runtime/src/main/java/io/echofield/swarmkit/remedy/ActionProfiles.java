@@ -100,7 +100,7 @@ public final class ActionProfiles {
   }
 
   private static Parameter.Kind kind(NodeProfile.Parameter advertised) {
-    int bytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, advertised.max()));
+    int bytes = Math.clamp(advertised.max(), 1, Integer.MAX_VALUE);
     return switch (advertised.kind()) {
       case TEXT -> new Parameter.Text(bytes);
       case NUMBER -> new Parameter.WholeNumber(advertised.min(), advertised.max());

@@ -169,8 +169,7 @@ public final class TaskIndexFile implements AutoCloseable {
     }
     SavedState now = SavedState.of(ledger, ledger.arrivals());
     long newEntries = Math.abs(now.arrivals() - savedState.arrivals());
-    long threshold =
-        Math.max(ENTRIES_MIN, Math.min(now.arrivals() / REWRITE_DIVISOR, UNSAVED_ENTRIES_MAX));
+    long threshold = Math.clamp(now.arrivals() / REWRITE_DIVISOR, ENTRIES_MIN, UNSAVED_ENTRIES_MAX);
     return newEntries >= (closing ? 1 : threshold)
         || now.removedEntries() != savedState.removedEntries()
         || now.trustFingerprint() != savedState.trustFingerprint()

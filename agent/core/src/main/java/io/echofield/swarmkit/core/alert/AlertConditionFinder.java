@@ -300,6 +300,6 @@ final class AlertConditionFinder {
     long idleMillis =
         view.via().isEmpty() ? view.sinceWallMillis() - lastSeen - DISCONNECT_DETECTION_MILLIS : 0;
     return Math.max(silentAfterMillis, minimumMillis)
-        + Math.max(0, Math.min(idleMillis, IDLE_BEACON_MILLIS_MAX));
+        + Math.clamp(idleMillis, 0, IDLE_BEACON_MILLIS_MAX);
   }
 }

@@ -172,6 +172,6 @@ public record LinkLimits(
    */
   public int farNodes() {
     int room = (frameBytesMax - OWN_BEACON_BYTES) / RELAYED_REPORT_BYTES;
-    return radio() ? 0 : Math.max(0, Math.min(RELAYED_REPORTS_MAX, room));
+    return radio() ? 0 : Math.clamp(room, 0, RELAYED_REPORTS_MAX);
   }
 }

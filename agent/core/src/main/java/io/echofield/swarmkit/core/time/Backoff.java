@@ -16,7 +16,7 @@ public final class Backoff {
    * @param baseMillis the first delay, at least 1
    */
   public static long delayMillis(int failures, long baseMillis, long capMillis) {
-    int doublings = Math.min(Math.max(failures - 1, 0), DOUBLINGS_MAX);
+    int doublings = Math.clamp(failures - 1, 0, DOUBLINGS_MAX);
     return baseMillis > capMillis >> doublings
         ? capMillis
         : Math.min(capMillis, baseMillis << doublings);

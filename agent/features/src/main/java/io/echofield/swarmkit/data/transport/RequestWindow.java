@@ -278,7 +278,7 @@ final class RequestWindow {
         // Restart with a small window, because the route may have changed.
         silent = true;
         sourceLimit.isStarting = !slow;
-        sourceLimit.bytes = Math.max(BYTES_MIN, Math.min(INITIAL_BYTES, sourceLimit.bytes / 2));
+        sourceLimit.bytes = Math.clamp(sourceLimit.bytes / 2, BYTES_MIN, INITIAL_BYTES);
         roundTripMillis = Long.MAX_VALUE;
         baseMillis = Long.MAX_VALUE;
       }

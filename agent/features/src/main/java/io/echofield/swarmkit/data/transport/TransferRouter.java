@@ -70,7 +70,7 @@ public final class TransferRouter {
   public record NextHop(Optional<Link> link, NodeId next, boolean slow) {
     public int partBytesMax() {
       int room = link.map(TransferRouter::partBytes).orElse(Integer.MAX_VALUE);
-      return Math.min(TransferMessage.PART_BYTES_MAX, Math.max(1, room));
+      return Math.clamp(room, 1, TransferMessage.PART_BYTES_MAX);
     }
 
     /** Returns a request whose answer takes this hop. */

@@ -65,7 +65,7 @@ final class GroupList {
         if (isFull && !groupedTasks.contains(page.get(at).task())) {
           return new ListPage<>(rows, last.map(TaskSortKey::toString));
         }
-        int room = Math.max(1, Math.min(limit - rows.size(), NodeClient.SLICE_TASKS));
+        int room = Math.clamp(limit - rows.size(), 1, NodeClient.SLICE_TASKS);
         at +=
             groupedTasks.contains(page.get(at).task())
                 ? 1

@@ -112,8 +112,7 @@ final class KeptSchedule {
   /** Whether the current run has lasted long enough to be recorded as a task. */
   boolean isLongRunning(long mono) {
     return mono - sinceMono
-        >= Math.max(
-            LONG_RUN_MILLIS_MIN, Math.min(2 * log.typicalDurationMillis, LONG_RUN_MILLIS_MAX));
+        >= Math.clamp(2 * log.typicalDurationMillis, LONG_RUN_MILLIS_MIN, LONG_RUN_MILLIS_MAX);
   }
 
   /**

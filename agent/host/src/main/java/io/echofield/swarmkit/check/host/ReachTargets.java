@@ -37,7 +37,7 @@ public record ReachTargets(List<Target> targets) implements NamedCheck.Subject {
    * does not delay the next check.
    */
   static long networkTimeoutMillis(long cycleMillis) {
-    return Math.max(TIMEOUT_MILLIS_MIN, Math.min(TIMEOUT_MILLIS_MAX, cycleMillis / 2));
+    return Math.clamp(cycleMillis / 2, TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
   }
 
   @Override

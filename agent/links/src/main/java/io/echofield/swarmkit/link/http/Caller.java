@@ -252,6 +252,6 @@ final class Caller {
   }
 
   Batch nextBatch(int capacityBytes) {
-    return outbound.next(Math.min(Math.max(capacityBytes, 0), CallSizer.BYTES_MAX));
+    return outbound.next(Math.clamp(capacityBytes, 0, CallSizer.BYTES_MAX));
   }
 }

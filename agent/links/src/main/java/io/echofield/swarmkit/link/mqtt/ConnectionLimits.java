@@ -55,6 +55,6 @@ record ConnectionLimits(
    * answered only after it has reported the answer.
    */
   static int window(int receiveMaximum) {
-    return Math.max(1, Math.min(receiveMaximum - 1, WINDOW_FRAMES_MAX));
+    return Math.clamp(receiveMaximum - 1, 1, WINDOW_FRAMES_MAX);
   }
 }

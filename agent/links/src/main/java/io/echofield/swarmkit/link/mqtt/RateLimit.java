@@ -102,7 +102,7 @@ final class RateLimit {
     sentSinceRefusal = false;
     int refusals = retryByTopic.containsKey(topic) ? retryByTopic.get(topic).refusals + 1 : 1;
     if (refusals == 1) {
-      gapMillis = Math.min(GAP_MILLIS_MAX, Math.max(GAP_MILLIS_MIN, gapMillis * 1.5));
+      gapMillis = Math.clamp(gapMillis * 1.5, GAP_MILLIS_MIN, GAP_MILLIS_MAX);
     }
     long retryMillis = now + Backoff.delayMillis(refusals, PAUSE_MILLIS, backoffMillisMax);
     retryByTopic.put(topic, new Retry(refusals, retryMillis));
@@ -113,7 +113,7 @@ final class RateLimit {
 
   /** Records that the broker closed the connection because of a limit. */
   synchronized void onClosed(long now) {
-    closedGapMillis = Math.min(GAP_MILLIS_MAX, Math.max(PAUSE_MILLIS, closedGapMillis * 2));
+    closedGapMillis = Math.clamp(closedGapMillis * 2, PAUSE_MILLIS, GAP_MILLIS_MAX);
     endMillis = Math.max(endMillis, now + CLOSED_HOLD_MILLIS);
   }
 }

@@ -217,7 +217,7 @@ public final class Globals implements Runnable {
 
   public int timeoutMillis(AgentRequirement requirement) {
     Duration longest = timeout == null ? requirement.timeout() : timeout;
-    return (int) Math.min(Integer.MAX_VALUE, Math.max(1, longest.toMillis()));
+    return Math.clamp(longest.toMillis(), 1, Integer.MAX_VALUE);
   }
 
   public Terminal terminal() {

@@ -22,7 +22,7 @@ record TankChart(List<Level> levels, long untilMillis) {
 
   /** Returns the chart as text of at most this width. A gap is a row of dots. */
   List<String> lines(int width) {
-    int[] columns = columns(Math.max(1, Math.min(COLUMNS_MAX, width)));
+    int[] columns = columns(Math.clamp(width, 1, COLUMNS_MAX));
     List<String> lines = new ArrayList<>();
     for (int row = ROWS - 1; row >= 0; row--) {
       StringBuilder line = new StringBuilder();

@@ -61,7 +61,6 @@ public final class RepairBackoff {
    * before seeing the first answer, prolonging the burst.
    */
   public static long longestMillis(int peers) {
-    return Math.max(
-        LinkLimits.LAN_BACKOFF_MILLIS, Math.min(LONGEST_MILLIS, peers * MILLIS_PER_PEER));
+    return Math.clamp(peers * MILLIS_PER_PEER, LinkLimits.LAN_BACKOFF_MILLIS, LONGEST_MILLIS);
   }
 }

@@ -76,10 +76,10 @@ public final class ReportedSummaries {
   }
 
   static FileLoss bounded(FileLoss loss) {
-    long earliest = Math.max(0, Math.min(EPOCH_SECONDS_MAX, loss.getEarliest()));
+    long earliest = Math.clamp(loss.getEarliest(), 0, EPOCH_SECONDS_MAX);
     return loss.toBuilder()
         .setFiles(Math.min(FILES_MAX, loss.getFiles()))
-        .setDoubtful(Math.max(0, Math.min(FILES_MAX, loss.getDoubtful())))
+        .setDoubtful(Math.clamp(loss.getDoubtful(), 0, FILES_MAX))
         .setEarliest(earliest)
         .setLatest(Math.max(earliest, Math.min(EPOCH_SECONDS_MAX, loss.getLatest())))
         .build();
@@ -115,7 +115,7 @@ public final class ReportedSummaries {
       forgotten -= before.getDroppedBefore() - last;
     }
     known
-        .setForgottenDrops(Math.max(0, Math.min(FILES_MAX, forgotten)))
+        .setForgottenDrops(Math.clamp(forgotten, 0, FILES_MAX))
         .setDroppedBefore(now < last ? Math.max(last, before.getDroppedBefore()) : 0);
   }
 

@@ -94,9 +94,7 @@ public final class SourceClock {
       return false;
     }
     nextSaveMillis =
-        now
-            + Math.max(
-                SAVE_MILLIS_MIN, Math.min(SAVE_MILLIS_MAX, (now - wakeMillis) / SAVE_DIVISOR));
+        now + Math.clamp((now - wakeMillis) / SAVE_DIVISOR, SAVE_MILLIS_MIN, SAVE_MILLIS_MAX);
     return true;
   }
 

@@ -277,7 +277,7 @@ final class Loader {
 
   private Optional<Range> pack(long roomBytes) {
     long contentRoom = roomBytes - SignedParcel.OVERHEAD_BYTES - ParcelSealer.OVERHEAD_BYTES;
-    int bytesMax = (int) Math.max(0, Math.min(PARCEL_BYTES, contentRoom));
+    int bytesMax = Math.clamp(contentRoom, 0, PARCEL_BYTES);
     while (!queue.isEmpty()) {
       Cursor cursor = queue.remove();
       cursor.skipPresent();

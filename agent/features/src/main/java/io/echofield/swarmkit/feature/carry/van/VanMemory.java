@@ -110,7 +110,7 @@ final class VanMemory {
   }
 
   void countTime(long wallMillis) {
-    long step = Math.max(0, Math.min(STEP_MILLIS_MAX, wallMillis - saved.getCounted()));
+    long step = Math.clamp(wallMillis - saved.getCounted(), 0, STEP_MILLIS_MAX);
     save(saved.toBuilder().setClock(saved.getClock() + step).setCounted(wallMillis));
   }
 

@@ -74,7 +74,7 @@ public record SourceLoss(
   }
 
   private static long clamp(long reported) {
-    return Math.max(0, Math.min(REPORTED_MAX, reported));
+    return Math.clamp(reported, 0, REPORTED_MAX);
   }
 
   /** Returns the number of files that a source has lost, without provisional counts. */

@@ -165,7 +165,7 @@ final class EverythingBounded extends Checker {
             .computeIfAbsent(node.number(), number -> new HashMap<>())
             .getOrDefault(cursor.link(), 0L);
     cursors.get(node.number()).put(cursor.link(), cursor.arrival());
-    int count = (int) Math.max(0, Math.min(Integer.MAX_VALUE, cursor.arrival() - before));
+    int count = Math.clamp(cursor.arrival() - before, 0, Integer.MAX_VALUE);
     for (StoredEntry stored : node.store().reader().arrivals(before, count)) {
       Integer writer = writerByUnreplicatedEntry.get(stored.entry().id());
       if (writer != null && writer == node.number() && stored.arrival() <= cursor.arrival()) {

@@ -98,6 +98,6 @@ final class DiskRoom {
       missingInodes = Math.round(percent) - spare;
       return SHORTAGE_COUNT_MILLIS;
     }
-    return Math.max(COUNT_MILLIS_MIN, Math.min(COUNT_MILLIS_MAX, spare * MILLIS_PER_INODE));
+    return Math.clamp(spare * MILLIS_PER_INODE, COUNT_MILLIS_MIN, COUNT_MILLIS_MAX);
   }
 }

@@ -110,7 +110,7 @@ final class BatchPublisher {
       throw new IOException(reason);
     }
     long since = failure.map(Failure::sinceMillis).orElse(now);
-    long pause = Math.max(RETRY_MILLIS_MIN, Math.min(RETRY_MILLIS_MAX, now - since));
+    long pause = Math.clamp(now - since, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
     failure = Optional.of(new Failure(reason, since, now + pause));
   }
 

@@ -44,7 +44,7 @@ final class RowFormat {
 
   /** Returns the time of a message's row, in UTC. */
   static OffsetDateTime time(CollectedMessage message) {
-    return Instant.ofEpochMilli(Math.max(0, Math.min(TIME_MILLIS_MAX, message.getTime())))
+    return Instant.ofEpochMilli(Math.clamp(message.getTime(), 0, TIME_MILLIS_MAX))
         .atOffset(ZoneOffset.UTC);
   }
 

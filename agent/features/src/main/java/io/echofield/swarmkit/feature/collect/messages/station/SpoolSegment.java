@@ -88,9 +88,7 @@ final class SpoolSegment {
     long start = from < markNumber ? 0 : markOffset;
     Bytes rest;
     try (FileTree.Handle file = tree.openToRead(path())) {
-      rest =
-          file.read(
-              start, (int) Math.max(0, Math.min(file.size() - start, MessageBatch.BYTES_MAX)));
+      rest = file.read(start, Math.clamp(file.size() - start, 0, MessageBatch.BYTES_MAX));
     }
     for (int at = 0;
         number < to && (messages.isEmpty() || start + at - markOffset < bytesMax);
