@@ -4,9 +4,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.answers.InvitationRow;
 import io.echofield.swarmkit.app.membership.answers.Invited;
 import io.echofield.swarmkit.app.membership.answers.KeyRotated;
@@ -41,8 +39,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -50,9 +46,6 @@ import java.util.stream.Collectors;
 public final class SwarmMembership {
   /** Maximum number of members listed in an error message. */
   private static final int NAMES_SHOWN_MAX = 20;
-
-  private static final long LOG_TIMEOUT_MILLIS = 30_000;
-  private static final long POLL_MILLIS = 100;
 
   private final NodeHost agent;
 
@@ -181,11 +174,6 @@ public final class SwarmMembership {
               .formatted(member.name()),
           "wait until echofield node list shows a member, or add --stolen to discard them");
     }
-    if (lost
-        && TakeoverWindow.read(new NodeFolders(node.settings().dataDir()).keys()).beginMillis()
-            > 0) {
-      awaitLog(node, member);
-    }
     long version = node.authority().remove(member.author(), lost);
     List<Invitation> withdrawn =
         node.admissions()
@@ -197,20 +185,6 @@ public final class SwarmMembership {
                 System.currentTimeMillis());
     node.broker().ifPresent(BrokerHost::refreshAccess);
     return new Removal(version, SwarmInvite.rows(withdrawn));
-  }
-
-  /**
-   * Waits, with a timeout, for a new machine to receive a lost member's log, which may not exist.
-   * Earlier releases discard the entries of any log that the removal omits, until another removal
-   * lists it.
-   */
-  private static void awaitLog(AgentNode node, Member member) {
-    for (long waited = 0;
-        waited < LOG_TIMEOUT_MILLIS
-            && !node.driver().query(n -> n.ledger().hasLogOf(member.author())).join();
-        waited += POLL_MILLIS) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-    }
   }
 
   private static boolean hasNoDataOn(SwarmNode node, Member member) {
