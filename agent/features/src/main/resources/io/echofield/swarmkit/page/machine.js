@@ -195,7 +195,7 @@ function state(node, overview) {
   }`;
 }
 
-/** Leaves out what is unknown. Earlier releases report only the uptime of their agent. */
+/** Leaves out what is unknown. */
 function facts(node, answered) {
   const labels = labelsOf(node).map((text, i) => [
     i > 0 && ', ',

@@ -8,8 +8,7 @@ import java.util.Optional;
  *
  * @param entry a prefix of the entry's ID
  * @param proven whether the entry's signature is verified
- * @param sentence a description of what happened; present only in a history, and not sent by
- *     earlier releases
+ * @param sentence a description of what happened; present only in a history
  */
 public record EntryRow(
     Remark remark, long seq, String entry, boolean proven, Optional<String> sentence)

@@ -6,8 +6,7 @@ import java.util.Optional;
 /**
  * The answer of {@code task.list}: one page.
  *
- * @param counts the task counts of the entire ledger; absent for the archive and in answers of the
- *     first release
+ * @param counts the task counts of the entire ledger; absent for the archive
  * @param next the opaque cursor to pass as {@code after} for the next page; empty on the last page
  */
 public record TaskList(

@@ -149,10 +149,7 @@ public final class BundleImporter {
     }
   }
 
-  /**
-   * Whether the node can decrypt the file. Earlier releases omit the field, and reject the call for
-   * an encrypted file.
-   */
+  /** Whether the node can decrypt the file. */
   private static boolean isReadable(ApiAnswer maker) {
     return !Boolean.FALSE.equals(maker.document().get("readable"));
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param raw the piece as an ISO 8859-1 string, if the caller has asked for {@link #BINARY}
  */
 public record FileRead(long size, String bytes, Optional<String> raw) {
-  /** The flag that asks for the piece as the HTTP body. An agent of 0.3.0 ignores it. */
+  /** The flag that asks for the piece as the HTTP body. */
   public static final String BINARY = "binary";
 
   static FileRead of(long size, byte[] piece, boolean binary) {
