@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # release.sh COMMIT [packages]: builds an earlier release from the history, once, and prints the folder of its distribution or packages.
+# The word "previous" stands for the commit of the last release.
 set -euo pipefail
+[[ $1 != previous ]] || set -- 27a97768 "${@:2}"
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 built=$root/target/releases/$1${2:+-packages}
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 /** Runs the whole previous release, with its broker and libraries, beside today's program. */
 abstract class WithEarlierRelease extends InLab {
   static final String VERSION = "0.4.0";
-  private static final String COMMIT = "27a97768";
 
   Path then;
   Path now;
@@ -25,7 +24,7 @@ abstract class WithEarlierRelease extends InLab {
   @BeforeEach
   void build() throws Exception {
     Path script = Checkout.ROOT.resolve("tools/lib/check/release.sh");
-    Lab.Result built = lab.runProgram(List.of(script.toString(), COMMIT), 600);
+    Lab.Result built = lab.runProgram(List.of(script.toString(), "previous"), 600);
     assertThat(built.exit()).as("%s", built).isZero();
     then = Path.of(built.out().strip());
     now = lab.home();
