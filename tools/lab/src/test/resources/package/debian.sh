@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs, uses, upgrades and removes the Debian packages of a folder, as root of a machine that systemd runs.
+# debian.sh PACKAGES PARTS: with 1 part instead of 2, it leaves out all between the upgrade and the removal.
 set -euo pipefail
-packages=$1
+packages=$1 parts=$2
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/steps.sh"
 # shellcheck source-path=SCRIPTDIR
@@ -22,6 +23,24 @@ fine() {
 as() {
   setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups env -i PATH="$PATH" \
     HOME="$(getent passwd "$1" | cut -d: -f6)" "${@:2}"
+}
+
+remove_and_purge() {
+  step remove
+  dpkg -r echofield-broker echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
+  [[ -d /var/lib/echofield/node/store ]] || fail 'the data is gone'
+  [[ -f /etc/echofield/service.yaml ]] || fail 'the settings are gone'
+  [[ ! -e /usr/lib/echofield ]] || fail "left behind: $(find /usr/lib/echofield)"
+  [[ ! -L /usr/bin/echofield ]] || fail 'the command is still there'
+  [[ ! -e /run/echofield-root.sock ]] || fail 'the way to root is still there'
+
+  step 'purge the settings of the service alone'
+  touch /etc/echofield/echo_config.yaml
+  dpkg -P echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
+  [[ ! -e /etc/needrestart/conf.d/echofield.conf ]] || fail 'the file for needrestart has stayed'
+  [[ $(ls /etc/echofield) == echo_config.yaml ]] || fail "in /etc/echofield: $(ls /etc/echofield)"
+  [[ -d /var/lib/echofield/node/store ]] || fail 'the data is gone'
+  step 'all done'
 }
 
 step 'install where a node was set up by hand, and no group owns the serial ports'
@@ -358,6 +377,11 @@ fine echofield status
 [[ $(echofield status -o json) != *'"restored"'* ]] || fail 'the folder looks restored'
 [[ $(echofield task list -o jsonl | sort | grep -c noop) == $(grep -c noop <<<"$before") ]] || fail 'tasks are missing'
 
+if ((parts == 1)); then
+  remove_and_purge
+  exit
+fi
+
 step 'use the radio, also after it was unplugged'
 link_has() { [[ $(echofield link list -o json) == *"$1"* ]]; }
 await link_has '"state":"up"'
@@ -592,18 +616,4 @@ if pgrep -u echofield -x sleep; then fail 'the command runs on'; fi
 base agent stop
 rm $scripts/*
 
-step remove
-dpkg -r echofield-broker echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
-[[ -d /var/lib/echofield/node/store ]] || fail 'the data is gone'
-[[ -f /etc/echofield/service.yaml ]] || fail 'the settings are gone'
-[[ ! -e /usr/lib/echofield ]] || fail "left behind: $(find /usr/lib/echofield)"
-[[ ! -L /usr/bin/echofield ]] || fail 'the command is still there'
-[[ ! -e /run/echofield-root.sock ]] || fail 'the way to root is still there'
-
-step 'purge the settings of the service alone'
-touch /etc/echofield/echo_config.yaml
-dpkg -P echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
-[[ ! -e /etc/needrestart/conf.d/echofield.conf ]] || fail 'the file for needrestart has stayed'
-[[ $(ls /etc/echofield) == echo_config.yaml ]] || fail "in /etc/echofield: $(ls /etc/echofield)"
-[[ -d /var/lib/echofield/node/store ]] || fail 'the data is gone'
-step 'all done'
+remove_and_purge

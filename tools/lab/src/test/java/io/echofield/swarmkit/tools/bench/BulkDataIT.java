@@ -4,7 +4,6 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.network.TcpProxy;
-import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Real agents that move so much data that they take their fastest path. */
 @Needs.Time
-@Gate
 class BulkDataIT extends InLab {
   private static final Duration IDLE_MAX = Duration.ofMinutes(2);
   private static final String NSS = "libsoftokn3";

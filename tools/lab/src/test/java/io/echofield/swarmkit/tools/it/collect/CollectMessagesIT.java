@@ -14,7 +14,6 @@ import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.network.FreePort;
-import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
@@ -162,7 +161,6 @@ class CollectMessagesIT {
   }
 
   @Test
-  @Gate
   @Shows({"Y-15", "Y-16", "Y-18"})
   void aSharedSourceSurvivesRestartsOfBothEndsAndReportsWhatItCannotDeliver() throws Exception {
     fleet.join(STATION, "accept: {scripts: true}\n", hubLink());

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.it.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.it.harness.PageBrowser;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The view Data, beside the base's disk and {@code file list}. */
 @Needs.Browser
-@Gate
 class PageDataIT {
   private static final String MARKUP = "<img src=x>";
 

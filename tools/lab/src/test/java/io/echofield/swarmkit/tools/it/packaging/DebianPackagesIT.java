@@ -4,7 +4,10 @@ import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.LongOnly;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Sizes;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The Debian packages under systemd, in a copy of this machine that is gone afterwards. */
@@ -16,13 +19,15 @@ class DebianPackagesIT extends WithPackages {
   private static final long ROLLBACK_SECONDS_MAX = 2_400;
 
   /**
-   * Also: the service uses a radio on USB, and runs a script by an order that another node gave
-   * while it was away.
+   * In its second part, the service uses a radio on USB, and runs a script by an order that another
+   * node gave while it was away.
    */
   @Test
   @Gate
+  @Shortened
   void debianPackagesInstallRunUpgradeAndLeaveTheDataBehind() throws Exception {
-    allStepsWork("package/debian.sh", "--systemd");
+    String parts = Integer.toString(Sizes.shortened(1, 2));
+    allStepsWork(SECONDS_MAX, "package/debian.sh", List.of(parts), "--systemd");
   }
 
   /** The copy has no udev, so the script starts the unit that the rule names. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that share freshly made packages, and run scripts in copies of this machine. */
 abstract class WithPackages extends InLab {
-  private static final long SECONDS_MAX = 600;
+  static final long SECONDS_MAX = 600;
 
   @TempDir static Path shared;
   static Path packages;
@@ -45,11 +45,18 @@ abstract class WithPackages extends InLab {
   }
 
   final void allStepsWork(long secondsMax, String steps, String... options) throws Exception {
+    allStepsWork(secondsMax, steps, List.of(), options);
+  }
+
+  /** Gives the script these arguments after the folder of the packages. */
+  final void allStepsWork(long secondsMax, String steps, List<String> arguments, String... options)
+      throws Exception {
     String copy = shared.resolve("package/in-a-copy-of-this-machine.sh").toString();
     String script = shared.resolve(steps).toString();
     List<String> command = new ArrayList<>(List.of("bash", copy));
     command.addAll(List.of(options));
     command.addAll(List.of(shared.toString(), script, packages.toString()));
+    command.addAll(arguments);
     assertAllStepsDone(lab.runProgram(command, secondsMax));
   }
 
