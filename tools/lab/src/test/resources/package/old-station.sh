@@ -81,7 +81,8 @@ await van_is_in_sync echofield
 leave
 drive_to $base_port
 await cmp {$camera,$collected}/before.jpg
-await shows '"node":"station".*"version":"0\.3\.0\+' on base node list -o jsonl
+# A van relays no report of a station that it reaches by a configured link, so the base has this version from the ledger.
+await shows 'station \(0\.3\.0\+[0-9a-f]+\) runs a release below' on base status -o json
 
 step 'load the upgrade'
 signed=/tmp/${new##*/}.signed
@@ -109,5 +110,6 @@ drive_to $base_port
 said=$(on base task show "$roll" --wait -o json) || fail "$said"
 [[ $said == *'EchoField 0.4.0+'*'is installed and runs'* ]] || fail "$said"
 await shows '"node":"station".*"version":"0\.4\.0\+27a97768' on base node list -o jsonl
+[[ $(on base status -o json) != *release-too-old* ]] || fail 'the upgraded station is still too old'
 await diff -r $camera $collected
 step 'all done'
