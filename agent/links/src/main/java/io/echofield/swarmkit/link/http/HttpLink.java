@@ -223,7 +223,7 @@ public final class HttpLink extends RecordingLink {
       }
       return e.fault().withSlowLinkHint(speed);
     } catch (RuntimeException e) { // The password file, which is read for each call, is unreadable.
-      return HttpFault.persistent(e.getMessage(), "make the file readable");
+      return HttpFault.persistent(e.getMessage(), "correct that password file");
     }
     up = true;
     recorder.setState(State.UP, "", "");

@@ -199,7 +199,7 @@ final class ConnectNegotiator {
         // The password file, which is read for each attempt, is unreadable.
       } catch (UncheckedIOException e) {
         throw closeAndRefuse(
-            connection, MqttFault.persistent(e.getMessage(), "make the file readable"), false);
+            connection, MqttFault.persistent(e.getMessage(), "correct that password file"), false);
       } catch (RuntimeException e) { // Paho throws unchecked exceptions with some broken brokers.
         log.warn("link={} failure=\"{}\"", name, e.toString(), e);
         throw closeAndRefuse(

@@ -109,7 +109,7 @@ public final class ProxyException extends IOException {
 
   /** Returns the error for a proxy password that cannot be read. */
   static ProxyException unreadablePassword(UncheckedIOException e) {
-    return new ProxyException(e.getMessage(), "make the file readable", true, true, e);
+    return new ProxyException(e.getMessage(), "correct that password file", true, true, e);
   }
 
   /**
