@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.testing.Waits.await;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -66,6 +67,23 @@ class ExpectedAbsenceIT {
     }
   }
 
+  @Test
+  void anUnusableAddressFileIsAProblemBeforeTheFirstAlert() throws Exception {
+    String addresses = "# Größe\nhttp://127.0.0.1:1/\n";
+    Path file = Files.writeString(folder.resolve("addresses"), addresses, ISO_8859_1);
+    try (Agent base = start("notices: {to: 'file:" + file + "'}")) {
+      assertThat(overview(base).rows("problems"))
+          .filteredOn(row -> row.get("code").equals("notices-refused"))
+          .singleElement()
+          .asString()
+          .contains(file + ":1: not valid UTF-8; save it as UTF-8");
+
+      Files.writeString(file, addresses);
+      assertThat(overview(base).rows("problems"))
+          .noneMatch(row -> row.get("code").equals("notices-refused"));
+    }
+  }
+
   private void knowsWhoIsAway(Agent base) throws Exception {
     try (Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("drop"))) {
       await(SOON).until(() -> overview(base).rows("nodes").size() == 2);
@@ -120,13 +138,16 @@ class ExpectedAbsenceIT {
   }
 
   private Agent start(FakeWebServer good, FakeWebServer bad) throws Exception {
-    String config =
+    return start(
         """
         notices: {to: ["http://%s/", "http://%s/"]}
         links: [{name: drop, files: drop}]
         sync: {interval: 500ms}
         """
-            .formatted(good.hostPort(), bad.hostPort());
+            .formatted(good.hostPort(), bad.hostPort()));
+  }
+
+  private Agent start(String config) throws Exception {
     AgentFlags flags =
         AgentFlags.none()
             .with(Flag.CONFIG, Files.writeString(folder.resolve("base.yaml"), config).toString())
