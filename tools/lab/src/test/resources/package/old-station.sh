@@ -97,7 +97,7 @@ step 'upgrade the station'
 record during.jpg 200
 drive_to $station_port
 await van_has_picture 200
-await shows 'station +(done|failed)' on van task show "$roll"
+await shows 'action=upgrade done=true' journalctl --no-pager -u echofield
 [[ $(dpkg-query --show --showformat '${db:Status-Abbrev}${Version}' echofield) == "ii $(dpkg-deb --field "$new" Version)" ]] ||
   fail "$(on van task show "$roll")"
 record after.jpg 300
