@@ -161,11 +161,12 @@ final class LibraryPacker {
   /**
    * Drops what only debuggers and compilers read: the names of local variables, annotations of
    * types and those that a running program cannot see, and Kotlin's description of MapDB and of the
-   * functions outside classes. Line numbers stay.
+   * functions outside classes. Line numbers stay, except in Kotlin's own library.
    */
   private static ClassNode parse(byte[] bytes) {
     ClassNode type = new ClassNode();
-    new ClassReader(bytes).accept(type, 0);
+    ClassReader reader = new ClassReader(bytes);
+    reader.accept(type, reader.getClassName().startsWith("kotlin/") ? ClassReader.SKIP_DEBUG : 0);
     type.sourceDebug = null;
     type.invisibleAnnotations = null;
     type.visibleTypeAnnotations = null;
